@@ -78,16 +78,23 @@ func (e *Encrypted) Fill(ctx context.Context, id, url string, sizeGiB int) error
 
 // CreateBacked makes a volume as the store's CreateBacked does. What comes to its file is encrypted there.
 func (e *Encrypted) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
-	_, err := e.make(ctx, id, "", sizeGiB, func(path string) error {
-		object, image := Opts(path)
-		return e.qemuImg(ctx, "rebase", "-q", "-u", "--object", object, "--image-opts", "-F", "raw", "-b", url, image)
-	})
+	_, err := e.make(ctx, id, "", sizeGiB, func(path string) error { return e.rebase(ctx, path, url) })
 	return err
+}
+
+// Rejoin is the store's Rejoin.
+func (e *Encrypted) Rejoin(ctx context.Context, id string) error {
+	return e.rejoin(id, func(path, url string) error { return e.rebase(ctx, path, url) })
+}
+
+func (e *Encrypted) rebase(ctx context.Context, path, url string) error {
+	object, image := Opts(path)
+	return e.qemuImg(ctx, "rebase", "-q", "-u", "--object", object, "--image-opts", "-F", "raw", "-b", url, image)
 }
 
 // Complete is the store's Complete.
 func (e *Encrypted) Complete(ctx context.Context, id string) error {
-	return e.complete(ctx, id, func(path string) error {
+	return e.complete(ctx, id, e.Rejoin, func(path string) error {
 		object, image := Opts(path)
 		return e.qemuImg(ctx, "rebase", "-q", "--object", object, "--image-opts", "-b", "", image)
 	})

@@ -9,6 +9,8 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+
+	"github.com/micacloud/mica/internal/atomicfile"
 )
 
 // CreateFilled makes a volume of a raw disk that qemu-img reads at a URL, such as one of NBD, and that
@@ -64,40 +66,94 @@ func (s *Store) CreateBacked(ctx context.Context, id, url string, sizeGiB int) e
 	return nil
 }
 
-// Complete brings what a volume still lacks to its file, which then needs no server. No guest may have it. Ending ctx
-// leaves the rest for the next time.
-func (s *Store) Complete(ctx context.Context, id string) error {
-	return s.complete(ctx, id, func(path string) error {
-		return s.run(exec.CommandContext(ctx, s.qemu, "rebase", "-q", "-f", "qcow2", "-b", "", path))
-	})
-}
+// sourceExtension is what the name of the file ends in that says where the rest of a volume is. It is there from before
+// something can take that from the volume's header until all is durable. QEMU writes the header first and what it knows of
+// where the data is later: a volume whose QEMU was killed in between would have zeros in the place of data.
+const sourceExtension = ".source"
 
-func (s *Store) complete(ctx context.Context, id string, rebase func(path string) error) error {
+// KeepSource has a volume's source remembered until Settle. Call it before QEMU brings the rest over.
+func (s *Store) KeepSource(id string) error {
+	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
 	if err != nil || have.Source == "" {
 		return err
 	}
-	if err := rebase(have.Path); err != nil {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		return fmt.Errorf("complete the volume %s: %w", id, err)
+	if _, err := os.Lstat(beside(have.Path, sourceExtension)); !errors.Is(err, fs.ErrNotExist) {
+		return err
 	}
-	return s.Sync(id)
+	return atomicfile.Write(beside(have.Path, sourceExtension), []byte(have.Source), 0o600)
 }
 
-// Sync makes durable what was written to a volume's file.
-func (s *Store) Sync(id string) error {
+// Settle makes durable what was brought to a volume's file, and forgets its source. QEMU has written down all that it knows.
+func (s *Store) Settle(id string) error {
+	defer s.lockVolume(id)()
 	have, err := s.readVolume(id)
 	if err != nil {
 		return err
+	}
+	if have.Source != "" && !have.Loose {
+		return fmt.Errorf("volume %s: some of it is still at %s alone", id, have.Source)
 	}
 	f, err := os.Open(have.Path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	return f.Sync()
+	if err := f.Sync(); err != nil || have.Source == "" {
+		return err
+	}
+	return forgetSource(have.Path)
+}
+
+func forgetSource(path string) error {
+	if _, err := os.Lstat(beside(path, sourceExtension)); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return remove(beside(path, sourceExtension))
+}
+
+// Rejoin gives a Loose volume its source again. What is in its file stays. No guest may have it.
+func (s *Store) Rejoin(ctx context.Context, id string) error {
+	return s.rejoin(id, func(path, url string) error {
+		return s.run(exec.CommandContext(ctx, s.qemu, "rebase", "-q", "-u", "-f", "qcow2", "-F", "raw", "-b", url, path))
+	})
+}
+
+func (s *Store) rejoin(id string, rebase func(path, url string) error) error {
+	defer s.lockVolume(id)()
+	have, err := s.readVolume(id)
+	if err != nil || !have.Loose {
+		return err
+	}
+	if err := rebase(have.Path, have.Source); err != nil {
+		return fmt.Errorf("join the volume %s with what it lacks: %w", id, err)
+	}
+	return nil
+}
+
+// Complete brings what a volume still lacks to its file, which then needs no server. No guest may have it. Ending ctx
+// leaves the rest for the next time.
+func (s *Store) Complete(ctx context.Context, id string) error {
+	return s.complete(ctx, id, s.Rejoin, func(path string) error {
+		return s.run(exec.CommandContext(ctx, s.qemu, "rebase", "-q", "-f", "qcow2", "-b", "", path))
+	})
+}
+
+func (s *Store) complete(ctx context.Context, id string, rejoin func(context.Context, string) error, rebase func(path string) error) error {
+	have, err := s.readVolume(id)
+	if err != nil || have.Source == "" {
+		return err
+	}
+	if err = errors.Join(s.KeepSource(id), rejoin(ctx, id)); err == nil {
+		err = rebase(have.Path)
+	}
+	if err != nil {
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		return fmt.Errorf("complete the volume %s: %w", id, err)
+	}
+	return s.Settle(id)
 }
 
 // run runs one of QEMU's programs.

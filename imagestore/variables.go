@@ -82,7 +82,7 @@ func (s *Store) TPM(volume string) (string, error) {
 
 // removeVolume removes a volume's file, after what belongs to it.
 func removeVolume(path string) error {
-	for _, extension := range []string{variablesExtension, tpmExtension, moveExtension} {
+	for _, extension := range []string{variablesExtension, tpmExtension, moveExtension, sourceExtension} {
 		if _, err := os.Lstat(beside(path, extension)); err != nil {
 			continue
 		}

@@ -25,7 +25,8 @@ type VolumeInfo struct {
 	ID          string // vol-...
 	Path        string // absolute; qcow2
 	Image       string // digest of the image that it overlays; empty: none
-	Source      string // URL of the server that has what the file still lacks; empty: it has all
+	Source      string // URL of the server that has what the file may still lack; empty: it has all
+	Loose       bool   // the file does not say so: all of it was brought over, and may not be durable yet
 	VirtualSize int64  // bytes that a guest sees
 	Allocated   int64  // bytes that it takes on disk
 }
@@ -237,6 +238,12 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 		info.Source = h.backingFile
 	} else if filepath.Dir(h.backingFile) == s.imageDir() {
 		info.Image = strings.TrimSuffix(filepath.Base(h.backingFile), extension)
+	} else if h.backingFile == "" {
+		source, err := os.ReadFile(beside(path, sourceExtension))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return VolumeInfo{}, err
+		}
+		info.Source, info.Loose = string(source), len(source) > 0
 	}
 	return info, nil
 }

@@ -79,7 +79,7 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	case err == nil && have.Source == "":
 		return nil
 	case err == nil:
-		return l.serve(ctx, want)
+		return l.ready(ctx, want)
 	case !errors.Is(err, imagestore.ErrNotFound):
 		return err
 	case want.Exists:
@@ -99,6 +99,28 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	}
 	if err == nil {
 		l.loop.Hint(want.Id)
+	}
+	return err
+}
+
+// ready has what the file of a volume lacks served to whoever opens it next. No guest has it: QEMU's lock would refuse.
+func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
+	images := l.a.cfg.Images
+	have, err := images.Volume(want.Id)
+	switch {
+	case err != nil:
+		return err
+	case have.Loose && !want.Loading: // an agent of an older release has told the servers that all is here
+		return images.Settle(want.Id)
+	}
+	if err := l.serve(ctx, want); err != nil || !have.Loose {
+		return err
+	}
+	passphrase, err := l.a.passphrase(ctx, want)
+	if err == nil && passphrase != "" {
+		return images.Encrypted(string(passphrase)).Rejoin(ctx, want.Id)
+	} else if err == nil {
+		err = images.Rejoin(ctx, want.Id)
 	}
 	return err
 }
@@ -215,13 +237,16 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 		b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id) {
 		return nil
 	}
+	if err := l.a.cfg.Images.KeepSource(want.Id); err != nil {
+		return err
+	}
 	percent, whole, err := l.a.cfg.Hypervisor.(hypervisor.Loader).Load(ctx, b.InstanceId, b.Epoch, boot.Serial(want.Id))
 	if err != nil {
 		return err
 	}
 	l.note(want.Id, func(s *loaded) { s.percent = max(s.percent, percent) })
 	if whole { // before the servers let go of the snapshot
-		return l.a.cfg.Images.Sync(want.Id)
+		return l.a.cfg.Images.Settle(want.Id)
 	}
 	return nil
 }

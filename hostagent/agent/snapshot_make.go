@@ -33,7 +33,7 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	defer cancel(nil)
 	var jobs []*snapshot.Job
 	for _, x := range s.together(ctx, of, g) {
-		path, err := s.file(ctx, x.VolumeId)
+		path, err := s.file(ctx, x.VolumeId, g)
 		if err == nil {
 			var j *snapshot.Job
 			if j, err = s.job(ctx, x, g, path, written, &again); err == nil {
@@ -145,11 +145,15 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 var errNoVolume = errors.New("the volume's file is not on this host")
 
 // file finds a volume's file. A volume that never was in a guest gets it now.
-func (s *snapshots) file(ctx context.Context, volume string) (path string, err error) {
+func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (path string, err error) {
 	v, err := s.a.cfg.Images.Volume(volume)
 	want := s.a.set.volume(volume)
 	if err == nil && v.Source != "" && want != nil {
-		err = s.a.loading.serve(ctx, want)
+		if g == (snapshot.Guest{}) {
+			err = s.a.loading.ready(ctx, want)
+		} else if s.away(ctx) { // QEMU would stand still until what it reads of there has come
+			err = boot.ErrNotYet
+		}
 	}
 	if err == nil {
 		return v.Path, nil
@@ -170,6 +174,15 @@ func (s *snapshots) file(ctx context.Context, volume string) (path string, err e
 	}
 	disk, err := port.Volume(ctx, volume)
 	return disk.Path, err
+}
+
+// away reports whether the repository is not in reach.
+func (s *snapshots) away(ctx context.Context) bool {
+	r, err := s.place.Repository(ctx)
+	if err == nil {
+		err = r.Reach(ctx)
+	}
+	return errors.Is(err, repository.ErrAbsent)
 }
 
 // job is what the maker is to know of a snapshot. The servers write down how far it is, so that is said ten times

@@ -111,9 +111,13 @@ func TestVolumesLast(t *testing.T) {
 			t.Error(err)
 		}
 	})
+	flags := []string{"--snapshots", snapshots}
+	if os.Getenv("MICA_LOADING") != "" {
+		flags = append(flags, "--volumes-at-once")
+	}
 	err := c.raise(t, 2, time.Minute, func(s *lab.Spec) {
 		s.Shared = false
-		s.NodeFlags = map[string][]string{"h1": {"--snapshots", snapshots}, "h2": {"--snapshots", snapshots}}
+		s.NodeFlags = map[string][]string{"h1": flags, "h2": flags}
 	})
 	c.logsOf(t)
 	must(t, err)

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/testkit"
 )
 
-// lines is a disk of 64 MiB where each MiB begins with a line of its own. What is behind its half comes when gate is closed.
+// lines is a disk of 64 MiB where each MiB begins with a line of its own. What is behind its half comes slowly, until gate is closed.
 type lines struct{ gate chan struct{} }
 
 const linesSize = 64 << 20
@@ -33,7 +33,10 @@ func (lines) Extents(off, length int64) ([]repository.Extent, error) {
 
 func (l lines) ReadAt(p []byte, off int64) (int, error) {
 	if off >= linesSize/2 {
-		<-l.gate
+		select {
+		case <-l.gate:
+		case <-time.After(time.Second): // not for ever: QEMU begins no backup while it reads
+		}
 	}
 	clear(p)
 	for mib := off >> 20; mib<<20 < off+int64(len(p)); mib++ {
@@ -82,7 +85,7 @@ func isClosed(c chan struct{}) bool {
 // server when all has come.
 func TestLoad(t *testing.T) {
 	if os.Getenv("MICA_LOADING") == "" {
-		t.Skip("what is still being tried is part of make soak") // QEMU does not begin a backup while a read of the snapshot hangs
+		t.Skip("what is still being tried is part of make soak")
 	}
 	r := newRig(t, Options{})
 	spec := r.spec(1)
