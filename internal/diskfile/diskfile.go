@@ -4,8 +4,6 @@ package diskfile
 
 import (
 	"archive/tar"
-	"archive/zip"
-	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +11,8 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"github.com/klauspost/compress/gzip"
+	"github.com/klauspost/compress/zip"
 	"github.com/klauspost/compress/zstd"
 )
 
@@ -95,7 +95,7 @@ func (p Packing) Pack(file string) (string, error) {
 	case "":
 		return file, nil
 	case ".gz":
-		return out, write(out, func(w io.Writer) error { return through(gzip.NewWriter(w), file) })
+		return out, write(out, func(w io.Writer) error { return through(fastGzip(w), file) })
 	case ".zst":
 		return out, write(out, func(w io.Writer) error {
 			z, err := zstd.NewWriter(w, zstd.WithEncoderLevel(zstd.SpeedFastest))
@@ -119,12 +119,18 @@ func (p Packing) Pack(file string) (string, error) {
 		})
 	case ".tar.gz":
 		return out, write(out, func(w io.Writer) error {
-			g := gzip.NewWriter(w)
+			g := fastGzip(w)
 			t := tar.NewWriter(g)
 			return errors.Join(addToTar(t, file), t.Close(), g.Close())
 		})
 	}
 	return "", fmt.Errorf("nothing packs files as %s", p)
+}
+
+// fastGzip packs at the lowest level: a test packs gigabytes.
+func fastGzip(w io.Writer) *gzip.Writer {
+	g, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // fails for unknown levels only
+	return g
 }
 
 type nopCloser struct{ io.Writer }
