@@ -61,7 +61,7 @@ mapfile -t options < <(apt_options)
 
 # grub-cloud-amd64 has GRUB for BIOS and for UEFI, and installs both again when one of them is upgraded.
 packages=linux-image-cloud-amd64,grub-cloud-amd64,systemd-sysv,udev,dbus,libpam-systemd,cloud-init,openssh-server,sudo
-packages+=,ifupdown,isc-dhcp-client,iproute2,netbase,ca-certificates,curl,cloud-guest-utils,e2fsprogs,locales
+packages+=,ifupdown,isc-dhcp-client,iproute2,netbase,ca-certificates,curl,cloud-guest-utils,e2fsprogs,locales,qemu-guest-agent
 
 root_uuid=$(cat /proc/sys/kernel/random/uuid)
 cat > "$customize" <<'CUSTOMIZE'
@@ -149,6 +149,9 @@ rm rootfs.tar
 install -D -m 755 "$files/hotplugged-interface" tree/usr/local/lib/hotplugged-interface
 install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
 install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
+install -D -m 755 "$files/mica-fast-launch" tree/usr/local/lib/mica-fast-launch
+install -D -m 644 "$files/mica-fast-launch.service" tree/etc/systemd/system/mica-fast-launch.service
+ln -s ../mica-fast-launch.service tree/etc/systemd/system/multi-user.target.wants/
 printf 'LABEL=rootfs / ext4 defaults,errors=remount-ro 0 1\nLABEL=ESP /boot/efi vfat umask=0077,nofail,x-systemd.device-timeout=10min 0 0\n' > tree/etc/fstab
 printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' > tree/etc/hosts
 # An image holds no identity and no secret: each guest makes its own at first boot. Nor does it name the builder's mirror.

@@ -86,7 +86,7 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 		}
 	}
 	defer s.lockVolume(volume)()
-	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path)); err != nil {
+	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path), s.ForgetMemory(volume)); err != nil {
 		return err
 	}
 	if err := commit(tmp, path, 0o600); err != nil {

@@ -105,12 +105,7 @@ func (s *Store) Settle(id string) error {
 	return forgetSource(have.Path)
 }
 
-func forgetSource(path string) error {
-	if _, err := os.Lstat(beside(path, sourceExtension)); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return remove(beside(path, sourceExtension))
-}
+func forgetSource(path string) error { return removeBeside(path, sourceExtension) }
 
 // Rejoin gives a Loose volume its source again. What is in its file stays. No guest may have it.
 func (s *Store) Rejoin(ctx context.Context, id string) error {

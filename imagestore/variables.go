@@ -82,11 +82,8 @@ func (s *Store) TPM(volume string) (string, error) {
 
 // removeVolume removes a volume's file, after what belongs to it.
 func removeVolume(path string) error {
-	for _, extension := range []string{variablesExtension, tpmExtension, moveExtension, sourceExtension} {
-		if _, err := os.Lstat(beside(path, extension)); err != nil {
-			continue
-		}
-		if err := remove(beside(path, extension)); err != nil {
+	for _, extension := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension} {
+		if err := removeBeside(path, extension); err != nil {
 			return err
 		}
 	}
@@ -95,3 +92,11 @@ func removeVolume(path string) error {
 
 // beside returns the path of a file that belongs to a volume.
 func beside(volume, of string) string { return strings.TrimSuffix(volume, extension) + of }
+
+// removeBeside removes such a file durably. Where there is none it costs no fsync.
+func removeBeside(volume, of string) error {
+	if _, err := os.Lstat(beside(volume, of)); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return remove(beside(volume, of))
+}

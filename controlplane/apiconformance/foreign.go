@@ -95,6 +95,7 @@ var Foreign = map[string][]string{
 	"ExportImage":              {"InvalidAMIID.NotFound ImageId={ami}&DiskImageFormat=VMDK&S3ExportLocation.S3Bucket=x"},
 	"DescribeExportImageTasks": {"OK Filter.1.Name=task-state&Filter.1.Value.1=active"}, "CancelExportTask": {"InvalidExportTaskID.NotFound ExportTaskId=export-ami-0123456789abcdef0"},
 	"EnableImageDeprecation": {"InvalidAMIID.NotFound ImageId={ami}&DeprecateAt=2030-01-01T00:00:00Z"}, "DisableImageDeprecation": {"InvalidAMIID.NotFound ImageId={ami}"},
+	"EnableFastLaunch": {"InvalidAMIID.NotFound ImageId={ami}"}, "DisableFastLaunch": {"InvalidAMIID.NotFound ImageId={ami}"}, "DescribeFastLaunchImages": {"InvalidAMIID.NotFound ImageId.1={ami}"},
 	"EnableImageDeregistrationProtection": {"InvalidAMIID.NotFound ImageId={ami}"}, "DisableImageDeregistrationProtection": {"InvalidAMIID.NotFound ImageId={ami}"},
 	"CreateImage":       {"InvalidInstanceID.NotFound InstanceId={i}&Name=mine"},
 	"CreateSnapshot":    {"InvalidVolume.NotFound VolumeId={vol}"},

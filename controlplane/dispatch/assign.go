@@ -55,8 +55,12 @@ func (a *assigner) because(of source) bool {
 	case ofLine:
 		return a.line(of.id)
 	case ofHost:
-		if h := store.Hosts.Get(a.r, a.host); h != nil && h.Underlay.IsValid() {
+		h := store.Hosts.Get(a.r, a.host)
+		if h != nil && h.Underlay.IsValid() {
 			a.needs[machines] = true
+		}
+		if h != nil && slices.Contains(h.Features, model.FeatureSavedMemory) {
+			a.templates(h)
 		}
 	}
 	return true
@@ -190,6 +194,8 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		Vcpus: int32(b.VCPUs), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
 		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
 		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
+		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
+		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB),
 		Recoverable:    lifecycle.Recoverable(a.r, i, b),
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 	}

@@ -188,6 +188,9 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		}
 		row.Name, row.Arch, row.Hypervisor, row.Accel, row.Migration = h.Name, h.Arch, h.Hypervisor, h.Accel, h.Migration
 		row.Disks, row.Transfers = int(h.Disks), h.Transfers
+		if tx.Knows(4) {
+			row.Features = h.Features
+		}
 		var fixed model.Claims
 		if m := store.Memberships.Get(tx, h.HostId); m != nil {
 			fixed = m.Fixed
@@ -363,6 +366,11 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
 		})
 		if err != nil && !errors.Is(err, lifecycle.ErrStale) {
+			return err
+		}
+	}
+	for _, t := range r.Templates {
+		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) }); err != nil {
 			return err
 		}
 	}

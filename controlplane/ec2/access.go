@@ -33,6 +33,8 @@ var access = map[string]string{
 	"RegisterImage": "+image snapshot", "CreateImage": "+image +snapshot instance", "CopyImage": "+image +snapshot", "DeregisterImage": "image", "DescribeImageAttribute": "image", "ModifyImageAttribute": "image", "ResetImageAttribute": "image",
 	"ImportImage": "+import-image-task +image +snapshot", "ImportSnapshot": "+import-snapshot-task +snapshot", "CancelImportTask": "import-image-task import-snapshot-task", "ExportImage": "+export-image-task image", "CancelExportTask": "export-image-task",
 	"EnableImageDeprecation": "image", "DisableImageDeprecation": "image", "EnableImage": "image", "DisableImage": "image",
+	"EnableFastLaunch": "image launch-template", "DisableFastLaunch": "image",
+	"EnableAllowedImagesSettings": "", "DisableAllowedImagesSettings": "", "ReplaceImageCriteriaInAllowedImagesSettings": "",
 
 	"CreateKeyPair": "+key-pair", "ImportKeyPair": "+key-pair", "DeleteKeyPair": "key-pair",
 

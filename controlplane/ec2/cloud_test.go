@@ -96,7 +96,8 @@ func (c *cloud) update(fn func(*store.Tx) error) {
 func (c *cloud) host(id, zone string, vcpus, mib int) {
 	c.t.Helper()
 	c.update(func(tx *store.Tx) error {
-		return store.Hosts.Put(tx, &model.Host{ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: mib, Disks: 26, Up: true, UpChanged: tx.Now()})
+		return store.Hosts.Put(tx, &model.Host{ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: mib, Disks: 26, Up: true, UpChanged: tx.Now(),
+			Features: []string{model.FeatureSavedMemory, model.FeatureInstanceStore}})
 	})
 }
 

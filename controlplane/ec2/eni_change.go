@@ -202,6 +202,9 @@ func (a *API) detachNetworkInterface(c *action.Call, in *gen.DetachNetworkInterf
 	case eni.DeviceIndex == 0:
 		return nil, apierr.New("OperationNotPermitted", "The network interface at device index 0 and networkCard index 0 cannot be detached.")
 	}
+	if err := notHibernated(c, eni.Instance); err != nil {
+		return nil, err
+	}
 	return &gen.DetachNetworkInterfaceResult{}, lifecycle.Detach(c.Tx, eni.ID, val(in.Force))
 }
 

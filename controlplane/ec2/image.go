@@ -29,6 +29,8 @@ func (a *API) registerImages(r *wire.Registry[*action.Call]) {
 	wire.Check(r, "CopyImage", checkCopyImage)
 	a.registerImageStates(r)
 	a.registerImageTasks(r)
+	a.registerFastLaunch(r)
+	a.registerAllowedImages(r)
 }
 
 // The states of an image.
@@ -107,7 +109,7 @@ func notInImageName(r rune) bool {
 
 // imageVisible reports whether the caller may see and launch an image.
 func imageVisible(c *action.Call, i *model.Image) bool {
-	return i.VisibleTo(c.Account, c.Region)
+	return i.VisibleTo(c.Account, c.Region) && (allowedImages(c).State != "enabled" || *imageAllowed(c, i))
 }
 
 func noImage(missing ...string) error {
@@ -159,7 +161,7 @@ var imageFilters = wire.FilterTable[*imageRow]{
 		"ena-support":                                func(i *imageRow) []string { return boolStr(i.ENASupport) },
 		"free-tier-eligible":                         func(*imageRow) []string { return boolStr(false) },
 		"hypervisor":                                 func(*imageRow) []string { return stringValue("xen") },
-		"image-allowed":                              func(*imageRow) []string { return trueStr }, // nothing restricts them
+		"image-allowed":                              func(i *imageRow) []string { return boolStr(orDefault(i.allowed, true)) },
 		"image-id":                                   func(i *imageRow) []string { return stringValue(i.ID) },
 		"image-type":                                 func(*imageRow) []string { return stringValue("machine") },
 		"imds-support":                               func(i *imageRow) []string { return stringValue(i.IMDSSupport) },
@@ -192,6 +194,7 @@ var imageFilters = wire.FilterTable[*imageRow]{
 type imageRow struct {
 	*model.Image
 	account string
+	allowed *bool // by the account's criteria; nil without any
 }
 
 // tags are the owner's alone.
@@ -206,7 +209,7 @@ func (i *imageRow) tags() model.Tags {
 func imagesOf(c *action.Call) iter.Seq[*imageRow] {
 	return func(yield func(*imageRow) bool) {
 		for i := range store.Images.List(c.Tx) {
-			if imageVisible(c, i) && i.State != imageDeregistered && (i.State == imageAvailable || i.Account == c.Account) && !yield(&imageRow{i, c.Account}) {
+			if imageVisible(c, i) && i.State != imageDeregistered && (i.State == imageAvailable || i.Account == c.Account) && !yield(&imageRow{i, c.Account, imageAllowed(c, i)}) {
 				return
 			}
 		}
@@ -317,7 +320,7 @@ func toImage(i *imageRow) *gen.Image {
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
 		BootMode: &i.BootMode, Tags: toTags(i.tags()), DeregistrationProtection: new(nonEmpty(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
-		SourceImageId: str(i.OfImage), SourceImageRegion: str(i.OfRegion), SourceInstanceId: str(i.OfInstance),
+		ImageAllowed: i.allowed, SourceImageId: str(i.OfImage), SourceImageRegion: str(i.OfRegion), SourceInstanceId: str(i.OfInstance),
 	}
 	if i.Description != "" {
 		out.Description = &i.Description

@@ -103,3 +103,30 @@ func TestCopyImage(t *testing.T) {
 		t.Errorf("the copy is %s", *now.State)
 	}
 }
+
+func TestAllowedImages(t *testing.T) {
+	owner := newCloud(t)
+	ok[gen.ModifyImageAttributeResult](owner, "ModifyImageAttribute", "ImageId", owner.image, "LaunchPermission.Add.1.Group", "all")
+	c := owner.as(other, region)
+	enable := func(c *cloud, state string) {
+		ok[gen.EnableAllowedImagesSettingsResult](c, "EnableAllowedImagesSettings", "AllowedImagesSettingsState", state)
+	}
+	if enable(c, "audit-mode"); c.listed("Filter.1.Name", "image-allowed", "Filter.1.Value.1", "false") != c.image {
+		t.Error("an audit does not show what would be refused")
+	}
+	enable(c, "enabled")
+	c.fails("InvalidAMIID.NotFound", "", "RunInstances", c.launch()...)
+	if enable(owner, "enabled"); owner.listed() != c.image {
+		t.Error("an account's own image is hidden from it")
+	}
+	for _, k := range []struct{ provider, name, days, want string }{
+		{"amazon", "*", "9", ""}, {owner.account, "another*", "9", ""}, {owner.account, "*", "0", ""}, {owner.account, "?*", "9", c.image},
+	} {
+		ok[gen.ReplaceImageCriteriaInAllowedImagesSettingsResult](c, "ReplaceImageCriteriaInAllowedImagesSettings",
+			"ImageCriterion.1.ImageProvider.1", k.provider, "ImageCriterion.1.ImageName.1", k.name, "ImageCriterion.1.CreationDateCondition.MaximumDaysSinceCreated", k.days)
+		if got := c.listed(); got != k.want {
+			t.Errorf("%+v: listed is %q", k, got)
+		}
+	}
+	c.run()
+}

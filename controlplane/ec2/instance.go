@@ -146,7 +146,7 @@ var (
 	usageRunInstances = new("RunInstances")
 
 	openReservations = &gen.CapacityReservationSpecificationResponse{CapacityReservationPreference: new("open")}
-	noHibernation    = &gen.HibernationOptions{Configured: no}
+	hibernation      = map[bool]*gen.HibernationOptions{false: {Configured: no}, true: {Configured: yes}}
 	noEnclave        = &gen.EnclaveOptions{Enabled: no}
 )
 
@@ -164,7 +164,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		SecurityGroups: []*gen.GroupIdentifier{}, Tags: toTags(i.Tags), CpuOptions: a.cpuOptions(i),
 		CapacityReservationSpecification: reservationSpec(i.Placement),
 		CapacityReservationId:            str(inReservation(i)),
-		HibernationOptions:               noHibernation,
+		HibernationOptions:               hibernation[i.Hibernation],
 		EnclaveOptions:                   noEnclave,
 		MetadataOptions:                  metadataOptions(i.Instance, "applied"),
 		PlatformDetails:                  platformLinux, UsageOperation: usageRunInstances, UsageOperationUpdateTime: &i.Created,

@@ -226,6 +226,12 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	case len(i.Interfaces) > t.Interfaces:
 		return apierr.New("AttachmentLimitExceeded", "Interface count %d exceeds the limit for %s", len(i.Interfaces), t.Name)
 	}
+	if err := notHibernated(c, i.ID); err != nil {
+		return err
+	}
+	if err := checkFeatures(c, t, i.Hibernation); err != nil {
+		return err
+	}
 	next := *i.Instance
 	next.Type = t.Name
 	if t.Burstable != (next.CreditSpec != "") {

@@ -49,7 +49,7 @@ func instanceFields() map[string]instanceField {
 		"virtualization-type":                 always[*instanceRow]("hvm"),
 		"vpc-id":                              whileNetworked(func(i *instanceRow) []string { return stringValue(i.VPCID) }),
 		"enclave-options.enabled":             always[*instanceRow]("false"),
-		"hibernation-options.configured":      always[*instanceRow]("false"),
+		"hibernation-options.configured":      func(i *instanceRow) []string { return boolStr(i.Hibernation) },
 		"maintenance-options.auto-recovery":   func(i *instanceRow) []string { return stringValue(autoRecovery(i)) },
 		"metadata-options.http-endpoint":      func(i *instanceRow) []string { return stringValue(i.Metadata.HTTPEndpoint) },
 		"metadata-options.http-protocol-ipv4": always[*instanceRow]("enabled"),

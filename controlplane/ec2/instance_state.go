@@ -16,7 +16,7 @@ import (
 
 func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "StartInstances", Mutates: true, Resource: "instance"}, a.startInstances)
-	wire.Handle(r, wire.Spec{Name: "StopInstances", Mutates: true, Resource: "instance", Partial: "no hibernation"}, a.stopInstances)
+	wire.Handle(r, wire.Spec{Name: "StopInstances", Mutates: true, Resource: "instance"}, a.stopInstances)
 	wire.Handle(r, wire.Spec{Name: "RebootInstances", Mutates: true, Resource: "instance"}, a.rebootInstances)
 	wire.Handle(r, wire.Spec{Name: "TerminateInstances", Mutates: true, Resource: "instance"}, a.terminateInstances)
 	wire.Check(r, "TerminateInstances", func(in *gen.TerminateInstancesRequest) error {
@@ -97,7 +97,9 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 			return err
 		}
 	}
-	spot, err := a.placeStart(c, i, kind)
+	next := *i
+	next.Store = kind.Store
+	spot, err := a.placeStart(c, &next, kind)
 	if err != nil {
 		return err
 	}
@@ -106,7 +108,6 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 			return err
 		}
 	}
-	next := *i
 	next.Desired, next.DesiredAt, next.LaunchTime = model.WantRunning, c.Now(), c.Now()
 	next.Epoch = next.NextEpoch()
 	next.ForceStop, next.Transition = false, ""
@@ -131,6 +132,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, kind *InstanceType) 
 		return schedule.Assignment{}, err
 	}
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
+	request.Features, request.DiskMiB = i.Needs(), i.Store.MiB()
 	place, why := a.placeNearVolumes(c, i, request)
 	elsewhere := slices.IndexFunc(request.Slots, func(s schedule.Slot) bool { return s.Count > 0 })
 	switch {
@@ -174,14 +176,19 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 			return wrongState(i, "stopped")
 		case s == model.StatePending && lifecycle.Boot(c, i).IsFirst():
 			return apierr.New("IncorrectInstanceState", "Instance '%s' cannot be stopped as it has never reached the 'running' state.", i.ID)
-		case val(in.Hibernate):
-			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation.", i.ID)
+		case val(in.Hibernate) && !i.Hibernation:
+			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation. Launch it with HibernationOptions.Configured.", i.ID)
+		case val(in.Hibernate) && i.Effective() == model.WantRunning && !settledGuest(c, i):
+			return apierr.New("IncorrectInstanceState", "The instance '%s' is not ready to hibernate: it is starting or moving, or a device is being attached or detached. Try again in a moment.", i.ID)
 		case i.NoAPIStop:
 			return apierr.New("OperationNotPermitted", "The instance '%s' may not be stopped. Modify its 'disableApiStop' instance attribute and try again.", i.ID)
 		}
 		return nil
 	}
 	changes, err := changeStates(c, in.InstanceIds, check, func(i *model.Instance, _ model.State) error {
+		if val(in.Hibernate) && !val(in.Force) && i.Effective() == model.WantRunning {
+			return lifecycle.Hibernate(c.Tx, i)
+		}
 		return lifecycle.Stop(c.Tx, i, val(in.Force))
 	})
 	return &gen.StopInstancesResult{StoppingInstances: changes}, err

@@ -57,9 +57,9 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"ebs-info.encryption-support":                             alwaysType("supported"),
 	"ebs-info.nvme-support":                                   func(t *InstanceType) []string { return stringValue(nvmeSupport(t)) },
 	"free-tier-eligible":                                      func(t *InstanceType) []string { return boolStr(t.FreeTier) },
-	"hibernation-supported":                                   alwaysType("false"),
+	"hibernation-supported":                                   func(t *InstanceType) []string { return boolStr(t.hibernates()) },
 	"hypervisor":                                              func(t *InstanceType) []string { return stringValue(hypervisorName(t)) },
-	"instance-storage-supported":                              alwaysType("false"),
+	"instance-storage-supported":                              func(t *InstanceType) []string { return boolStr(t.Store.Disks > 0) },
 	"instance-type":                                           func(t *InstanceType) []string { return stringValue(t.Name) },
 	"memory-info.size-in-mib":                                 number(func(t *InstanceType) int { return t.MemoryMiB }),
 	"network-info.efa-supported":                              alwaysType("false"),
@@ -88,17 +88,27 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"vcpu-info.valid-cores":                                   number((*InstanceType).cores),
 	"vcpu-info.valid-threads-per-core":                        number(func(t *InstanceType) int { return t.ThreadsPer }),
 
-	"instance-storage-info.disk.count":             noValue[*InstanceType],
-	"instance-storage-info.disk.size-in-gb":        noValue[*InstanceType],
-	"instance-storage-info.disk.type":              noValue[*InstanceType],
-	"instance-storage-info.encryption-support":     noValue[*InstanceType],
-	"instance-storage-info.nvme-support":           noValue[*InstanceType],
-	"instance-storage-info.total-size-in-gb":       noValue[*InstanceType],
+	"instance-storage-info.disk.count":             withStore(number(func(t *InstanceType) int { return t.Store.Disks })),
+	"instance-storage-info.disk.size-in-gb":        withStore(number(func(t *InstanceType) int { return t.Store.SizeGB })),
+	"instance-storage-info.disk.type":              withStore(alwaysType("ssd")),
+	"instance-storage-info.encryption-support":     withStore(alwaysType("unsupported")),
+	"instance-storage-info.nvme-support":           withStore(alwaysType("unsupported")),
+	"instance-storage-info.total-size-in-gb":       withStore(number(func(t *InstanceType) int { return t.Store.TotalGB() })),
 	"network-info.bandwidth-weightings":            noValue[*InstanceType],
 	"network-info.efa-info.maximum-efa-interfaces": noValue[*InstanceType],
 	"nitro-tpm-info.supported-versions":            tpmVersions,
 	"processor-info.supported-features":            noValue[*InstanceType],
 }}
+
+// withStore is a field that only types with an instance store have.
+func withStore(field typeField) typeField {
+	return func(t *InstanceType) []string {
+		if t.Store.Disks == 0 {
+			return nil
+		}
+		return field(t)
+	}
+}
 
 func ebsRate(v func(EBSRate) float64) typeField {
 	return func(t *InstanceType) []string {
@@ -194,11 +204,12 @@ func toType(t *InstanceType) *gen.InstanceTypeInfo {
 		ProcessorInfo:            &gen.ProcessorInfo{SupportedArchitectures: []string{t.Arch}, SustainedClockSpeedInGhz: &t.ClockGHz, Manufacturer: &t.Manufacturer},
 		VCpuInfo:                 toVCPUs(t),
 		MemoryInfo:               &gen.MemoryInfo{SizeInMiB: new(int64(t.MemoryMiB))},
-		InstanceStorageSupported: new(false),
+		InstanceStorageSupported: new(t.Store.Disks > 0),
+		InstanceStorageInfo:      toStore(t),
 		EbsInfo:                  toEBS(t),
 		NetworkInfo:              toNetwork(t),
 		PlacementGroupInfo:       &gen.PlacementGroupInfo{SupportedStrategies: []string{groupCluster, groupPartition, groupSpread}},
-		HibernationSupported:     new(false), BurstablePerformanceSupported: &t.Burstable, DedicatedHostsSupported: new(true),
+		HibernationSupported:     new(t.hibernates()), BurstablePerformanceSupported: &t.Burstable, DedicatedHostsSupported: new(true),
 		AutoRecoverySupported: new(false), SupportedBootModes: bootModes(t),
 		NitroEnclavesSupport: new("unsupported"), NitroTpmSupport: new(tpmOfType(t)), NitroTpmInfo: &gen.NitroTpmInfo{SupportedVersions: tpmVersions(t)},
 		PhcSupport: new("unsupported"),
@@ -210,6 +221,16 @@ func toVCPUs(t *InstanceType) *gen.VCpuInfo {
 	return &gen.VCpuInfo{
 		DefaultVCpus: new(int64(t.VCPUs)), DefaultCores: new(int64(t.cores())), DefaultThreadsPerCore: new(int64(t.ThreadsPer)),
 		ValidCores: []int64{int64(t.cores())}, ValidThreadsPerCore: []int64{int64(t.ThreadsPer)},
+	}
+}
+
+func toStore(t *InstanceType) *gen.InstanceStorageInfo {
+	if t.Store.Disks == 0 {
+		return nil
+	}
+	return &gen.InstanceStorageInfo{
+		TotalSizeInGB: new(int64(t.Store.TotalGB())), NvmeSupport: new("unsupported"), EncryptionSupport: new("unsupported"),
+		Disks: []*gen.DiskInfo{{Count: new(int64(t.Store.Disks)), SizeInGB: new(int64(t.Store.SizeGB)), Type: new("ssd")}},
 	}
 }
 

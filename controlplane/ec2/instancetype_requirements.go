@@ -57,7 +57,7 @@ func namedLike(name string, patterns []string) bool {
 
 var manufacturers = map[string]string{"Intel": "intel", "AMD": "amd", "AWS": "amazon-web-services"}
 
-// meets reports whether a type has what is required. There are no accelerators, disks of hosts, bare
+// meets reports whether a type has what is required. There are no accelerators, bare
 // metal nor prices here: who requires those gets nothing, and bounds on prices leave nothing out.
 func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 	memory := float64(t.MemoryMiB) / 1024 / float64(t.VCPUs)
@@ -72,7 +72,7 @@ func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 		return false
 	case len(q.InstanceGenerations) > 0 && !slices.Contains(q.InstanceGenerations, map[bool]string{true: "previous", false: "current"}[t.Previous]):
 		return false
-	case !allows(q.BareMetal, "excluded", false), !allows(q.BurstablePerformance, "excluded", t.Burstable), !allows(q.LocalStorage, "included", false):
+	case !allows(q.BareMetal, "excluded", false), !allows(q.BurstablePerformance, "excluded", t.Burstable), !allows(q.LocalStorage, "included", t.Store.Disks > 0):
 		return false
 	case q.NetworkInterfaceCount != nil && !inBounds(int64(t.Interfaces), q.NetworkInterfaceCount.Min, q.NetworkInterfaceCount.Max):
 		return false
@@ -80,10 +80,14 @@ func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 		return false
 	case q.NetworkBandwidthGbps != nil && !inBounds(max(t.NetworkPeak, t.NetworkGbps), q.NetworkBandwidthGbps.Min, q.NetworkBandwidthGbps.Max):
 		return false
-	case q.TotalLocalStorageGB != nil && val(q.TotalLocalStorageGB.Min) > 0, q.AcceleratorCount != nil && val(q.AcceleratorCount.Min) > 0:
+	case q.TotalLocalStorageGB != nil && !inBounds(float64(t.Store.TotalGB()), q.TotalLocalStorageGB.Min, q.TotalLocalStorageGB.Max):
+		return false
+	case t.Store.Disks > 0 && len(q.LocalStorageTypes) > 0 && !slices.Contains(q.LocalStorageTypes, "ssd"):
+		return false
+	case val(q.RequireHibernateSupport) && !t.hibernates(), q.AcceleratorCount != nil && val(q.AcceleratorCount.Min) > 0:
 		return false
 	}
-	return !val(q.RequireHibernateSupport) && len(q.AcceleratorTypes)+len(q.AcceleratorNames)+len(q.AcceleratorManufacturers) == 0
+	return len(q.AcceleratorTypes)+len(q.AcceleratorNames)+len(q.AcceleratorManufacturers) == 0
 }
 
 func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFromInstanceRequirementsRequest) (*gen.GetInstanceTypesFromInstanceRequirementsResult, error) {

@@ -36,6 +36,8 @@ type InstanceType struct {
 	NetworkGbps  float64 `json:"network_gbps"`
 	NetworkPeak  float64 `json:"network_peak_gbps"`
 	EBS          EBSRate `json:"ebs"`
+
+	Store model.InstanceStore `json:"instance_store"`
 }
 
 // EBSRate is what a type may move to and from volumes, in megabits and operations a
@@ -113,6 +115,8 @@ func (t *TypeTable) Add(it InstanceType) error {
 		return fmt.Errorf("instance type %s: %d MiB of memory: expecting 64 to %d", it.Name, it.MemoryMiB, 32<<20)
 	case it.ThreadsPer < 0 || it.ThreadsPer > 0 && it.VCPUs%it.ThreadsPer != 0:
 		return fmt.Errorf("instance type %s: %d vcpus are no whole number of cores of %d threads", it.Name, it.VCPUs, it.ThreadsPer)
+	case it.Store != model.InstanceStore{} && (it.Store.Disks < 1 || it.Store.Disks > 8 || it.Store.SizeGB < 1 || it.Store.SizeGB > 16000):
+		return fmt.Errorf("instance type %s: instance_store has %d disks of %d GB: expecting 1 to 8 disks of 1 to 16000", it.Name, it.Store.Disks, it.Store.SizeGB)
 	case it.Arch != "" && it.Arch != "x86_64" && it.Arch != "arm64":
 		return fmt.Errorf("instance type %s: arch %q: expecting x86_64 or arm64", it.Name, it.Arch)
 	case it.Accel != "" && it.Accel != "kvm" && it.Accel != "tcg":
@@ -173,6 +177,11 @@ func (t *TypeTable) AddFile(path string) error {
 // published ones.
 func StandardTypes() *TypeTable {
 	t := &TypeTable{}
+	add := func(it InstanceType) {
+		if err := t.Add(it); err != nil {
+			panic(err) // the table below is wrong: found by any test
+		}
+	}
 	for _, f := range standard {
 		for _, s := range f.sizes {
 			it := f.common
@@ -182,8 +191,10 @@ func StandardTypes() *TypeTable {
 			it.Network, it.NetworkGbps, it.NetworkPeak = s.network, s.gbps, s.peak
 			it.EBS = s.ebs
 			it.FreeTier = it.Name == "t2.micro" || it.Name == "t3.micro"
-			if err := t.Add(it); err != nil {
-				panic(err) // the table below is wrong: found by any test
+			add(it)
+			if disks, ok := stores[f.common.Name][s.name]; ok {
+				it.Name, it.Store = f.common.Name+"d."+s.name, model.InstanceStore{Disks: disks[0], SizeGB: disks[1]}
+				add(it)
 			}
 		}
 	}
@@ -228,6 +239,17 @@ func m5Sizes(mibPerVCPU int) []size {
 		out[i].mib, out[i].ebs = out[i].vcpus*mibPerVCPU, m5EBS[out[i].name]
 	}
 	return out
+}
+
+// stores are the instance stores of m5d, r5d and c5d, as disks and GB each. These types are otherwise like those without the d.
+var stores = map[string]map[string][2]int{
+	"m5": m5Stores,
+	"r5": m5Stores,
+	"c5": {"large": {1, 50}, "xlarge": {1, 100}, "2xlarge": {1, 200}, "4xlarge": {1, 400}, "9xlarge": {1, 900}, "12xlarge": {2, 900}, "18xlarge": {2, 900}, "24xlarge": {4, 900}},
+}
+
+var m5Stores = map[string][2]int{
+	"large": {1, 75}, "xlarge": {1, 150}, "2xlarge": {1, 300}, "4xlarge": {2, 300}, "8xlarge": {2, 600}, "12xlarge": {2, 900}, "16xlarge": {4, 600}, "24xlarge": {4, 900},
 }
 
 var standard = []struct {

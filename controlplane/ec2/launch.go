@@ -17,7 +17,7 @@ import (
 )
 
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no Spot, IPv6 nor encrypted volumes"}, a.runInstances)
+	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no Spot nor IPv6"}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
 	wire.TokenScope(r, "RunInstances", zoneOfLaunch)
@@ -184,6 +184,9 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.firmware, err = firmwareOf(l.image, l.kind); err != nil {
 		return nil, err
 	}
+	if err := checkFeatures(c, l.kind, l.hibernation()); err != nil {
+		return nil, err
+	}
 	if err := checkCPUOptions(in.CpuOptions, l.kind); err != nil {
 		return nil, err
 	}
@@ -283,6 +286,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 		return schedule.Placement{}, err
 	}
 	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
+	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.kind.Store}).Needs()
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return schedule.Placement{}, err
@@ -321,6 +325,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.kind, spot), Firmware: l.firmware, Profile: withProfile(c, l.profile),
+		Hibernation: l.hibernation(), Store: l.kind.Store, Memory: l.template(c),
 	}
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey

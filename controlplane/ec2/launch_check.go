@@ -215,8 +215,6 @@ func refuse(in *gen.RunInstancesRequest) error {
 		return unsupported("license configurations")
 	case in.EnclaveOptions != nil && val(in.EnclaveOptions.Enabled):
 		return unsupported("enclaves")
-	case in.HibernationOptions != nil && val(in.HibernationOptions.Configured):
-		return apierr.New("UnsupportedHibernationConfiguration", "Hibernation is not supported.")
 	}
 	return refuseOptions(in, unsupported)
 }

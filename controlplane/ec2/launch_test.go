@@ -235,7 +235,7 @@ func TestRunInstancesErrors(t *testing.T) {
 		{"InvalidARIID.NotFound", "", []string{"RamdiskId", "ari-1"}},
 		{"Unsupported", "Spot", []string{"InstanceMarketOptions.MarketType", "spot"}},
 		{"Unsupported", "enclaves", []string{"EnclaveOptions.Enabled", "true"}},
-		{"UnsupportedHibernationConfiguration", "", []string{"HibernationOptions.Configured", "true"}},
+		{"UnsupportedHibernationConfiguration", "", []string{"HibernationOptions.Configured", "true", "InstanceType", "m5d.large"}},
 		{"InvalidParameterValue", "IPv6", []string{"PrivateDnsNameOptions.EnableResourceNameDnsAAAARecord", "true"}},
 		{"Unsupported", "cores", []string{"CpuOptions.CoreCount", "2", "CpuOptions.ThreadsPerCore", "1"}},
 		{"InvalidParameterCombination", "together", []string{"CpuOptions.CoreCount", "1"}},

@@ -84,7 +84,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			out = slices.Delete(out, at, at+1)
 			continue
 		case m.NoDevice != nil, at < 0 && m.VirtualName != nil:
-			continue // no type has an instance store, and EC2 passes over one that a type lacks
+			continue // a guest has the instance store of its type whatever is mapped, as on EC2's Nitro types
 		case m.Ebs == nil:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The mapping of '%s' has no volume.", clip(*m.DeviceName))
 		}
@@ -237,12 +237,12 @@ func (l *launch) disks(c *action.Call) int {
 	return len(l.volumes) - 1
 }
 
-// diskMiB is by how much the volumes of each instance can grow.
+// diskMiB is by how much the disks of each instance can grow.
 func (l *launch) diskMiB() (mib int) {
 	for _, s := range l.volumes {
 		mib += s.shape.SizeGiB << 10
 	}
-	return mib
+	return mib + l.kind.Store.MiB()
 }
 
 // reaching returns the hosts that have the snapshots in reach which a launch's volumes begin as; nil is any host.

@@ -150,6 +150,9 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 	if i.RootVolume == v.ID && i.state != model.StateStopped {
 		return nil, apierr.New("OperationNotPermitted", "Unable to detach root volume '%s' from instance '%s'", v.ID, i.ID)
 	}
+	if err := notHibernated(c, i.ID); err != nil {
+		return nil, err
+	}
 	out := toVolumeAttachment(v)
 	out.State = new(model.Detaching)
 	return out, lifecycle.DetachVolume(c.Tx, v, val(in.Force))

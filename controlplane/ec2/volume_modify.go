@@ -56,6 +56,9 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if h := store.Hosts.Get(c, v.Host); h != nil && h.Disks == 0 && shape.SizeGiB > v.SizeGiB {
 		return nil, apierr.New("UnsupportedOperation", "The host of volume '%s' runs a program that cannot enlarge volumes: it is to be upgraded.", v.ID)
 	}
+	if err := notHibernated(c, v.Instance); err != nil && shape.SizeGiB > v.SizeGiB {
+		return nil, err
+	}
 	more := shape.SizeGiB
 	if shape.Type == v.Type {
 		more -= v.SizeGiB

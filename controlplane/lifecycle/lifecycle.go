@@ -27,6 +27,8 @@ const (
 	// StopLimit is how long a guest has to shut down, by itself or asked to. The host
 	// forces it sooner; this holds if the host did not.
 	StopLimit = 5 * time.Minute
+	// HibernateLimit is how long a host has to save a guest's memory.
+	HibernateLimit = 30 * time.Minute
 	// SilenceLimit is when users are told that a host does not carry out an end.
 	SilenceLimit = 10 * time.Minute
 	// TerminatedShown is how long a terminated instance is shown.
@@ -94,16 +96,16 @@ func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 }
 
 func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, spot schedule.Assignment) *model.Boot {
-	now, machine := tx.Now(), ""
+	now, machine, agent := tx.Now(), "", false
 	if h := store.Hosts.Get(tx, spot.Host); h != nil {
-		machine = h.Machine
+		machine, agent = h.Machine, slices.Contains(h.Features, model.FeatureGuestAgent)
 	}
 	return &model.Boot{
 		ID: model.BootID(i.ID, epoch), Instance: i.ID, Epoch: epoch, Host: spot.Host,
 		VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Network: size.Network, Created: now, LastChange: now, Placement: spot.Why,
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: spot.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
-		Group: i.Placement.GroupID, Partition: spot.Partition, Reservation: spot.Reservation, Machine: machine,
+		Group: i.Placement.GroupID, Partition: spot.Partition, Reservation: spot.Reservation, Machine: machine, GuestAgent: agent,
 	}
 }
 
@@ -129,14 +131,15 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 }
 
 // Stop records that an instance is to be stopped, and why, as EC2 says it. It changes
-// nothing if that is so already; force then still counts.
+// nothing if that is so already; force then still counts, and gives up the memory of one that is hibernated.
 func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantStopped {
-		if !force || i.ForceStop {
+		if !force || i.ForceStop && i.Memory == "" {
 			return nil
 		}
 		next := *i
 		next.ForceStop = true
+		dropMemory(&next, "User initiated shutdown")
 		return store.Instances.Put(tx, &next)
 	}
 	return want(tx, i, model.WantStopped, force)
@@ -155,6 +158,9 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	next := *i
 	next.Desired, next.DesiredAt, next.ForceStop = d, tx.Now(), force
 	next.Reason = model.ReasonFor("Client.UserInitiatedShutdown", "User initiated shutdown")
+	if next.Hibernated() {
+		next.Reason = model.ReasonFor(codeHibernated, "User initiated hibernate")
+	}
 	next.Transition = "User initiated (" + tx.Now().Format("2006-01-02 15:04:05 GMT") + ")"
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err

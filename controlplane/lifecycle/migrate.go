@@ -58,6 +58,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy schedule.Policy) (*model.Bo
 	}
 	spot := place.Spots[0]
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
+	b.GuestAgent = old.GuestAgent
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
 	b.Move = model.Move{From: old.Host, Epoch: old.Epoch, By: by}
 	if err := store.Boots.Put(tx, b); err != nil {
@@ -80,6 +81,9 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	}
 	if m := IncomingMigration(r, i.ID); m != nil {
 		return nil, apierr.New("IncorrectInstanceState", "instance %s is moving to host %s already", i.ID, m.Host)
+	}
+	if i.Store.Disks > 0 {
+		return nil, apierr.New("IncorrectInstanceState", "instance %s has an instance store, which stays on its host: stop and start it", i.ID)
 	}
 	if changesDisks(r, i.ID) {
 		return nil, apierr.New("IncorrectState", "instance %s is getting or losing a volume: try again when it has", i.ID)
@@ -148,6 +152,8 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 		return "it is down"
 	case machine != "" && len(h.Machines) > 0 && !slices.Contains(h.Machines, machine):
 		return fmt.Sprintf("its hypervisor is older and has no machine type %s, which the guest keeps until the instance is stopped and started", machine)
+	case b.GuestAgent && !slices.Contains(h.Features, model.FeatureGuestAgent):
+		return "it runs an older release, whose guests have no channel for qemu-guest-agent"
 	case was.CPU != "" && h.CPU != "" && was.CPU != h.CPU:
 		return fmt.Sprintf("its processor is %s, and the guest was started on %s", h.CPU, was.CPU)
 	}

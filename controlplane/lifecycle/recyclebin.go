@@ -54,7 +54,7 @@ func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	if i.State == ImageAvailable {
 		next.Bin = bin(tx, i.Owned, model.RetainImages, i.Tags)
 	}
-	return store.Images.Put(tx, &next)
+	return errorsOf(store.Images.Put(tx, &next), endFastLaunches(tx, i))
 }
 
 // Binned yields the ids of what is in the recycle bin.

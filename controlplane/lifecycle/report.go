@@ -103,6 +103,10 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 			return err
 		}
 	}
+	i, err := followMemory(tx, i, &next)
+	if err != nil {
+		return err
+	}
 	if ended {
 		next.Elsewhere = next.Restart.Why == "" && goesElsewhere(tx, i, &next)
 		if err := errorsOf(endPresent(tx, i, b, &next), verdictOn(tx, &next)); err != nil {
@@ -116,7 +120,7 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 			return err
 		}
 	}
-	_, err := Settle(tx, i.ID)
+	_, err = Settle(tx, i.ID)
 	return err
 }
 

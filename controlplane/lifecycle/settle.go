@@ -81,6 +81,7 @@ var deadlines = []struct {
 	{model.StateStopping, itself, lastChange, StopLimit, forceItself},
 	{model.StateShuttingDown, itself, lastChange, StopLimit, forceItself},
 	{model.StateStopping, gently, decided, StopLimit, force},
+	{model.StateStopping, saving, decided, HibernateLimit, force},
 	{model.StateShuttingDown, gently, decided, StopLimit, force},
 	{model.StateStopping, unsaid, decided, SilenceLimit, complain},
 	{model.StateShuttingDown, unsaid, decided, SilenceLimit, complain},
@@ -91,10 +92,13 @@ var deadlines = []struct {
 func itself(s situation) bool { return s.i.Effective() == model.WantRunning }
 
 // gently holds for a guest that was asked to shut down and not forced yet.
-func gently(s situation) bool { return !itself(s) && !s.i.ForceStop }
+func gently(s situation) bool { return !itself(s) && !s.i.ForceStop && !saving(s) }
+
+// saving holds for a guest whose memory is being saved.
+func saving(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
 
 // unsaid holds until complain has told that the host is silent.
-func unsaid(s situation) bool { return !itself(s) && s.i.Transition != silent(s.b) }
+func unsaid(s situation) bool { return !itself(s) && !saving(s) && s.i.Transition != silent(s.b) }
 
 // notBack holds for a guest that is being started again, until sayLate has told.
 func notBack(s situation) bool {

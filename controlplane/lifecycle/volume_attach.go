@@ -176,12 +176,13 @@ func HostsToStart(r store.Reader, i *model.Instance) [][]string {
 		return [][]string{nil}
 	}
 	largest := slices.MaxFunc(with, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
+	root := store.Volumes.Get(r, i.RootVolume)
 	all, near, can := []string{}, []string{}, []string{}
 	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
 		lacks := func(have func(store.Reader, *model.Volume, string) bool) bool {
 			return slices.ContainsFunc(with, func(v *model.Volume) bool { return !have(r, v, h.ID) })
 		}
-		if lacks(CanBring) {
+		if lacks(CanBring) || i.Hibernated() && root != nil && !CanReach(r, root, h.ID) { // its memory is beside its root
 			continue
 		}
 		can = append(can, h.ID)

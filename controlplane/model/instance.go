@@ -91,6 +91,13 @@ type Instance struct {
 	Firmware []string `since:"2"`
 	// Profile is by what its guests have a role.
 	Profile ProfileAssociation `since:"2"`
+	// Hibernation says that it was launched so that it can be hibernated.
+	Hibernation bool `since:"4"`
+	// Store is what its type had at its latest start.
+	Store InstanceStore `since:"4"`
+	// Memory names the saved memory that its next guest continues from: the boot that was hibernated, or a FastLaunch.
+	// It is cleared when that guest runs. See lifecycle's memory.go.
+	Memory string `since:"4"`
 
 	// Desired, Epoch and what belongs to them are written by Run, Start, Stop, Reboot
 	// and TerminateInstances. Epoch numbers the boots; it grows with each start. The
@@ -228,6 +235,8 @@ type Boot struct {
 	// default; MachineSeen is what it has, if that is another.
 	Machine     string `since:"2"`
 	MachineSeen string `since:"2"`
+	// GuestAgent says that the guest has a channel for qemu-guest-agent. It cannot move to a host that knows none.
+	GuestAgent bool `since:"4"`
 }
 
 // Attempt is a host that could not start a guest, and why.

@@ -72,6 +72,8 @@ type Account struct {
 	Serial map[string]bool `since:"2"`
 	// SnapshotSharing has, by region, what of sharing snapshots with all is blocked, in EC2's words.
 	SnapshotSharing map[string]string `since:"2"`
+	// AllowedImages has, by region, which images of other accounts it uses.
+	AllowedImages map[string]AllowedImages `since:"4"`
 }
 
 // SerialConsole reports whether the serial console of the account's instances in a region may be used: unless somebody
@@ -177,6 +179,7 @@ type Host struct {
 	Changed    string       `since:"2"` // what it said last that was new, and when; for people
 	Disks      int          `since:"2"` // that a guest can have there, its root included; 0: the root alone
 	Transfers  bool         `since:"3"` // it imports and exports disks
+	Features   []string     `since:"4"` // such as FeatureSavedMemory
 }
 
 // Failing is what is held against a host on which launches fail.

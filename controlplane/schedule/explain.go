@@ -29,6 +29,7 @@ const (
 	noArch      = "of another architecture"
 	noAccel     = "without the acceleration"
 	noFirmware  = "without the firmware (UEFI)"
+	noFeature   = "of a release without hibernation or instance stores"
 	noDisks     = "where guests cannot have so many disks"
 	noAllocated = "allocated as Dedicated Hosts"
 	noOwner     = "dedicated to others"
@@ -39,7 +40,7 @@ const (
 	noDisk      = "without disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noFirmware, noDisks, noAllocated, noOwner, noEmpty, noGroup, noMemory, noVCPUs, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noFirmware, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noMemory, noVCPUs, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

@@ -2,9 +2,9 @@ package schedule
 
 import "slices"
 
-// withoutFirmware reports whether a host lacks something that the boots' guests start by.
-func (p *placer) withoutFirmware(h *Host) bool {
-	return slices.ContainsFunc(p.r.Firmware, func(f string) bool { return !slices.Contains(h.Firmware, f) })
+// lacks reports whether something that is wanted is not among what a host has.
+func lacks(has, wanted []string) bool {
+	return slices.ContainsFunc(wanted, func(f string) bool { return !slices.Contains(has, f) })
 }
 
 // NoFirmware reports whether a request was refused as the hosts that it could go to lack what

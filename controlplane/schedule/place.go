@@ -253,8 +253,10 @@ func (p *placer) misplaced(h *Host) string {
 		return noArch
 	case p.r.Accel != "" && h.Accel != p.r.Accel:
 		return noAccel
-	case p.withoutFirmware(h):
+	case lacks(h.Firmware, p.r.Firmware):
 		return noFirmware
+	case lacks(h.Features, p.r.Features):
+		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:
 		return noDisks
 	case p.group != nil && !p.group.may(h):

@@ -23,6 +23,8 @@ type Host struct {
 	Unready bool
 	// Firmware is what guests can have there beside a BIOS.
 	Firmware []string
+	// Features are what else guests can have there that hosts of older releases lack.
+	Features []string
 	// Disks is how many disks a guest can have there, its root included; 0 is the root alone.
 	Disks int
 
@@ -186,6 +188,7 @@ type Request struct {
 	Arch      string
 	Accel     string   // that the host must have; empty is any
 	Firmware  []string // the same
+	Features  []string // the same
 	Disks     int      // that each boot has besides its root
 	VCPUs     int
 	MemoryMiB int

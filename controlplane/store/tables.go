@@ -233,6 +233,12 @@ var (
 			return r.Host
 		})).Since(3)
 
+	// FastLaunches have an index "image" by account and image.
+	FastLaunches = Define("fast_launches", func(r *model.FastLaunch) string { return r.ID },
+		by("account", func(r *model.FastLaunch) string { return r.Account }),
+		by("region", func(r *model.FastLaunch) string { return r.Region }),
+		by("image", func(r *model.FastLaunch) string { return Key(r.Account, r.Image) })).Since(4)
+
 	// RootTasks have an index "busy" by the instances that are still to get their new root volumes.
 	RootTasks = Define("root_tasks", func(r *model.RootTask) string { return r.ID },
 		by("account", func(r *model.RootTask) string { return r.Account }),

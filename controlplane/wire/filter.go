@@ -101,6 +101,9 @@ type patterns struct {
 	globs []glob
 }
 
+// Matches reports whether a text matches any of some values, with the wildcards of filters.
+func Matches(values []string, text string) bool { return newPatterns(values).match(text) }
+
 func newPatterns(values []string) patterns {
 	p := patterns{exact: make(map[string]struct{}, len(values))}
 	for _, v := range values {

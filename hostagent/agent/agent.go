@@ -153,6 +153,7 @@ type Agent struct {
 	snapshots  *snapshots
 	loading    *loading
 	transfers  *transfers
+	templates  *templates
 	control    atomic.Pointer[grpc.ClientConn] // to the server that this host has a session with
 	keys       dataKeys
 }
@@ -249,7 +250,10 @@ func New(cfg Config) (*Agent, error) {
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
 	a.snapshots, a.transfers = newSnapshots(a), newTransfers(a)
-	a.loading = newLoading(a)
+	a.loading, a.templates = newLoading(a), newTemplates(a)
+	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
+		a.exec.Memories = memories{a, s}
+	}
 	a.consoles = &loop.Loop[string]{
 		Name: "console", Do: a.console, Keys: func() iter.Seq[string] { return func(func(string) bool) {} }, Resync: time.Hour, Workers: 1, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
@@ -274,6 +278,7 @@ func (a *Agent) Run(ctx context.Context) {
 		wg.Go(func() { a.loading.loop.Run(ctx) })
 	}
 	wg.Go(func() { a.transfers.loop.Run(ctx) })
+	wg.Go(func() { a.templates.loop.Run(ctx) })
 	wg.Go(func() { a.dial(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
@@ -308,6 +313,8 @@ func (a *Agent) wake(keys []string) {
 			a.snapshots.loop.Hint(key)
 		case "export":
 			a.transfers.loop.Hint(key)
+		case "template":
+			a.templates.loop.Hint(id)
 		case "nic", "remote":
 			network = network || a.cfg.Kernel != nil // simulated guests reach nobody
 		default:

@@ -16,18 +16,19 @@ import (
 type reports struct {
 	wake chan struct{} // has a token when there may be something to take
 
-	mu      sync.Mutex
-	boots   map[string]*agentpb.BootStatus
-	volumes map[string]*agentpb.VolumeStatus
-	nats    map[string]*agentpb.NATStatus
-	snaps   map[string]*agentpb.SnapshotStatus
-	kept    *agentpb.KeptGuests
-	host    *agentpb.HostStatus // nil until the first look
-	dirty   map[string]bool
+	mu        sync.Mutex
+	boots     map[string]*agentpb.BootStatus
+	volumes   map[string]*agentpb.VolumeStatus
+	nats      map[string]*agentpb.NATStatus
+	snaps     map[string]*agentpb.SnapshotStatus
+	templates map[string]*agentpb.TemplateStatus
+	kept      *agentpb.KeptGuests
+	host      *agentpb.HostStatus // nil until the first look
+	dirty     map[string]bool
 }
 
 func newReports() *reports {
-	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, dirty: map[string]bool{}}
+	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, dirty: map[string]bool{}}
 }
 
 func (r *reports) boot(s *agentpb.BootStatus) {
@@ -102,6 +103,18 @@ func (r *reports) forgetSnapshots(keep func(id string) bool) {
 	maps.DeleteFunc(r.snaps, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
 }
 
+// template takes what became of one; nil forgets it.
+func (r *reports) template(id string, s *agentpb.TemplateStatus) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if key := "template/" + id; s == nil {
+		delete(r.templates, key)
+	} else if !proto.Equal(r.templates[key], s) {
+		r.templates[key], r.dirty[key] = s, true
+		r.kick()
+	}
+}
+
 // keptGuests takes all guests that no server assigns to this host.
 func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
@@ -143,6 +156,9 @@ func (r *reports) reset() {
 	for k := range r.snaps {
 		r.dirty[k] = true
 	}
+	for k := range r.templates {
+		r.dirty[k] = true
+	}
 	r.dirty[keptKey] = true
 	if r.host != nil {
 		r.dirty[hostKey] = true
@@ -165,6 +181,9 @@ func (r *reports) take() *agentpb.Report {
 		if n := r.nats[k]; n != nil {
 			out.Nats = append(out.Nats, n)
 		}
+		if t := r.templates[k]; t != nil {
+			out.Templates = append(out.Templates, t)
+		}
 		if s := r.snaps[k]; s != nil {
 			out.Snapshots = append(out.Snapshots, s)
 		}
@@ -176,7 +195,7 @@ func (r *reports) take() *agentpb.Report {
 		out.Host = r.host
 	}
 	clear(r.dirty)
-	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Snapshots) == 0 && out.Kept == nil && out.Host == nil {
+	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Snapshots)+len(out.Templates) == 0 && out.Kept == nil && out.Host == nil {
 		return nil
 	}
 	return &out

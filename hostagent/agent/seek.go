@@ -205,6 +205,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: c.Storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
+		Features: []string{"guest-agent", "instance-store", "saved-memory"},
 	}
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err

@@ -85,6 +85,9 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 		return found, false, 0, err
 	}
 	for _, g := range guests {
+		if g.State == hypervisor.Paused && (s.a.set.boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
+			return found, false, 200 * time.Millisecond, nil // QEMU has let go of the disks, or has not taken them yet
+		}
 		if g.State != hypervisor.Ended {
 			return snapshot.Guest{Instance: instance, Epoch: g.Epoch}, g.State != hypervisor.Paused, 0, nil
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -37,6 +38,12 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 	if want == nil {
 		return boot.ErrNotYet // its assignment comes with the boot's or right after it
 	}
+	v.a.templates.clone(want)
+	return v.origin(ctx, want)
+}
+
+// origin brings what a volume begins as to this host.
+func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	if h, ok := v.a.cfg.Hypervisor.(hypervisor.Grouped); ok {
 		gid, err := h.Group(ctx)
 		if err == nil {
@@ -93,6 +100,17 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	if v.a.snapshots.reads(volume) {
 		return none, boot.ErrNotYet
 	}
+	disk, err := v.disk(ctx, want)
+	if err == nil {
+		v.a.status.hint()
+		v.a.tellVolume(want, "")
+	}
+	return disk, err
+}
+
+// disk makes a volume unless it is there, and says what a guest needs to open it.
+func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
+	none, images, volume := hypervisor.Disk{}, v.a.cfg.Images, want.Id
 	disk := hypervisor.Disk{Format: "qcow2"}
 	var err error
 	if disk.Passphrase, err = v.a.passphrase(ctx, want); err != nil {
@@ -128,8 +146,6 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 			return none, err
 		}
 	}
-	v.a.status.hint()
-	v.a.tellVolume(want, "")
 	return disk, nil
 }
 
@@ -186,6 +202,9 @@ func (v localVolumes) Abandon(volume string) error {
 	want := v.a.set.volume(volume)
 	if want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
 		return nil
+	}
+	if b := v.a.set.boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
+		return v.a.deleteVolume(volume) // a template's copy
 	}
 	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
 	if err == nil && !gone {

@@ -29,6 +29,7 @@ type Executor struct {
 	Network    Network
 	Guardian   Guardian // nil: no guest here may be started elsewhere
 	Mover      Mover    // nil: no guest moves from or to this host
+	Memories   Memories // nil: guests are simulated, and have no memory to save
 	// Hint has an instance reconciled soon; nil: it is when its wait is over.
 	Hint func(instance string)
 	// Ready is asked before a guest's first instruction: ErrNotYet if somebody is still to see its
@@ -74,6 +75,7 @@ type live struct {
 	disks   map[string]hypervisor.DeviceState // that it had then, by serial
 	shapes  map[string]hypervisor.Shape       // that the guest's volumes were given
 	held    map[string]time.Time              // devices whose last step failed, and until when they wait
+	copying *copying                          // of the guest's memory to or from its file; nil: none of this process
 	going   *attempt                          // to move the guest elsewhere; nil: none of this process
 }
 

@@ -95,6 +95,7 @@ const (
 	OpReset   Op = "reset"   // reboot it hard
 	OpDone    Op = "done"    // record that the reboot was done
 	OpButton  Op = "button"  // press the power button
+	OpSave    Op = "save"    // pause the guest and save its memory
 	OpDestroy Op = "destroy" // end the guest at once
 	OpEnd     Op = "end"     // record the end and its cause
 	OpForget  Op = "forget"  // drop the ended guest from the hypervisor
@@ -314,7 +315,7 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 		}
 	}
 	add := func(op Op) { steps = append(steps, Step{Op: op, Epoch: r.Epoch}) }
-	paused := g != nil && g.State == hypervisor.Paused
+	paused := g != nil && g.State == hypervisor.Paused && !r.Restoring
 	if !paused && !o.ImageReady {
 		add(OpImage)
 	}

@@ -10,7 +10,7 @@ import (
 // stop ends a boot that is wanted no longer.
 func stop(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
-	asked := Ending{Cause: CauseAsked}
+	asked := r.asked()
 	if g == nil || g.State == hypervisor.Ended {
 		return finish(o, asked)
 	}
@@ -20,6 +20,11 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 	switch {
 	case want.GetWant() == agentpb.Boot_WANT_DESTROYED:
 		return destroy("asked to end it at once")
+	case r.Saved:
+		return destroy("its memory is saved")
+	case want.GetHibernate() && r.Resumed && r.SaveError == "":
+		asked = hibernated
+		return append([]Step{{Op: OpSave, Epoch: r.Epoch}}, destroy("its memory is saved")...)
 	case g.State != hypervisor.Running:
 		return destroy("it does not run, so it cannot be asked")
 	case r.StopAsked.IsZero():
@@ -37,6 +42,20 @@ func stop(want *agentpb.Boot, o Observed) []Step {
 		return append([]Step{{Op: OpButton, Epoch: r.Epoch}, wait}, finish(o.ended(), asked)...)
 	}
 	return append([]Step{wait}, finish(o.ended(), asked)...)
+}
+
+// hibernated is the end of a guest whose memory is saved. The servers know it by its code.
+var hibernated = Ending{Cause: CauseAsked, Code: "Client.UserInitiatedHibernate"}
+
+// asked is the end of a guest that was to end.
+func (r *Record) asked() Ending {
+	switch {
+	case r.Saved:
+		return hibernated
+	case r.SaveError != "":
+		return Ending{Cause: CauseAsked, Code: "Client.UserInitiatedShutdown", Message: "The guest was shut down, as its memory could not be saved: " + r.SaveError}
+	}
+	return Ending{Cause: CauseAsked}
 }
 
 // ended returns o as it is once the guest has ended.
@@ -78,7 +97,7 @@ func clearFor(want *agentpb.Boot, o Observed) []Step {
 func (o *Observed) ending(want *agentpb.Boot) Ending {
 	r, g := o.Record, o.Guest
 	if want != nil && want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero() {
-		return Ending{Cause: CauseAsked}
+		return r.asked()
 	}
 	end := hypervisor.EndUnknown
 	if g != nil {

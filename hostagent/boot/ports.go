@@ -28,6 +28,20 @@ type Volumes interface {
 	Abandon(volume string) error
 }
 
+// Memories keeps the memory of guests beside their root volumes. Save and Restore take as long as the memory is large.
+type Memories interface {
+	// Save pauses the boot's guest and stores its memory durably, under the name that the assignment gives.
+	Save(ctx context.Context, b *agentpb.Boot) error
+	// Has reports whether the memory that the assignment names is here.
+	Has(b *agentpb.Boot) (bool, error)
+	// Restore starts a guest, paused, that continues from that memory.
+	Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error
+	// Forget durably removes the memory beside the boot's volumes, whatever its name.
+	Forget(b *agentpb.Boot) error
+	// Woke is called when a restored guest runs.
+	Woke(b *agentpb.Boot)
+}
+
 // Mover carries guests from host to host.
 type Mover interface {
 	// Expect has this host take the guest that becomes the one of spec.

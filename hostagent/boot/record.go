@@ -43,6 +43,10 @@ const (
 	StepReady   = "ready-to-receive"
 	StepArrived = "arrived"
 	StepLeft    = "sent"
+
+	StepSaved       = "memory-saved"
+	StepRestored    = "memory-restored"
+	StepNotRestored = "memory-not-restored" // the guest boots instead
 )
 
 // What became of a device of a running guest. In the timeline it follows what the device is:
@@ -101,6 +105,12 @@ type Record struct {
 	// StopAsked is when the power button was first pressed, and Button when last.
 	StopAsked time.Time `json:"stop_asked,omitzero"`
 	Button    time.Time `json:"button,omitzero"`
+
+	// Restoring is set while a guest is started from saved memory: until it is cleared, a paused guest is not whole.
+	Restoring bool `json:"restoring,omitempty"`
+	// Saved says that the guest's memory is on disk, and SaveError why it never will be: then the guest is shut down.
+	Saved     bool   `json:"saved,omitempty"`
+	SaveError string `json:"save_error,omitempty"`
 
 	// Coming is set on a boot that another host's guest moves to. Until Arrived is, the
 	// guest is that host's, and is not resumed here.

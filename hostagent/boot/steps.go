@@ -62,6 +62,8 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.rebooted(s.Count)
 	case OpButton:
 		return t.button(signal)
+	case OpSave:
+		return t.hibernate(ctx)
 	case OpDestroy:
 		t.log().Info("destroying a guest", "instance_id", t.instance, "boot", s.Epoch, "why", s.Why)
 		return signal(hypervisor.Destroy)
@@ -86,6 +88,9 @@ func (t *task) do(ctx context.Context, s Step) error {
 		t.o.Record.Released = t.at
 		if !t.Alone {
 			if err := os.Remove(t.ConsoleSocket(t.instance)); err != nil && !errors.Is(err, os.ErrNotExist) {
+				return err
+			}
+			if err := os.RemoveAll(t.storeDir()); err != nil {
 				return err
 			}
 		}
@@ -121,6 +126,11 @@ func (t *task) accept() error {
 	if !t.Alone { // else no guest has a socket
 		if err := os.MkdirAll(filepath.Dir(t.ConsoleSocket(t.instance)), 0o711); err != nil {
 			return err
+		}
+		if t.o.Guest == nil { // else it is adopted, with what it has
+			if err := os.RemoveAll(t.storeDir()); err != nil {
+				return err
+			}
 		}
 	}
 	if err := t.records().Make(t.instance); err != nil {
@@ -179,15 +189,15 @@ func (t *task) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = t.Hypervisor.Start(ctx, spec)
+	err = t.launch(ctx, spec)
 	switch {
 	case err == nil:
-		for _, d := range spec.Disks {
+		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes
 			t.shaped(volumeOf(d.Serial, t.want), d.Shape)
 		}
 		t.note(t.seen(t.instance, t.want.GetEpoch()), StepStarted, "paused")
 		return nil
-	case errors.Is(err, hypervisor.ErrUnavailable), errors.Is(err, hypervisor.ErrEpoch), ctx.Err() != nil:
+	case errors.Is(err, ErrNotYet), errors.Is(err, hypervisor.ErrUnavailable), errors.Is(err, hypervisor.ErrEpoch), ctx.Err() != nil:
 		return err
 	}
 	if errors.Is(err, hypervisor.ErrPassing) {
@@ -231,6 +241,10 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 	if err != nil {
 		return hypervisor.Spec{}, err
 	}
+	store, err := t.instanceStore()
+	if err != nil {
+		return hypervisor.Spec{}, err
+	}
 	spec := hypervisor.Spec{
 		Instance:      t.instance,
 		Epoch:         t.o.Record.Epoch,
@@ -239,12 +253,13 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		Accel:         t.Accel,
 		Machine:       t.want.GetMachine(),
 		UEFI:          uefi,
-		Disks:         disks,
+		Disks:         append(disks, store...),
+		GuestAgent:    t.want.GetGuestAgent(),
 		ConsoleSocket: t.ConsoleSocket(t.instance),
 		ConsoleLog:    t.ConsoleLog(t.instance),
 		VNC:           t.VNC,
 		MaxNICs:       int(t.want.GetMaxInterfaces()),
-		MaxDisks:      MaxDisks,
+		MaxDisks:      MaxDisks + len(store),
 	}
 	for _, n := range t.o.Record.NICs {
 		spec.NICs = append(spec.NICs, hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, MTU: t.MTU})
@@ -264,6 +279,11 @@ func (t *task) resume(ctx context.Context, s Step) error {
 				return err
 			}
 		}
+		if t.Memories != nil { // saved memory does not fit the disks once the guest has run
+			if err := t.Memories.Forget(t.want); err != nil {
+				return err
+			}
+		}
 		t.o.Record.Resuming = true
 		t.o.Record.RebootsDone = t.want.GetRebootCount()
 		if err := t.save(); err != nil {
@@ -278,6 +298,9 @@ func (t *task) resume(ctx context.Context, s Step) error {
 	if !t.o.Record.Resumed {
 		t.o.Record.Resumed = true
 		t.note(l, StepResumed, "")
+		if t.o.Record.has(StepRestored) {
+			t.Memories.Woke(t.want)
+		}
 	}
 	return nil
 }
@@ -328,6 +351,7 @@ func (t *task) button(signal func(hypervisor.Signal) error) error {
 }
 
 func (t *task) end(e Ending) error {
+	t.endCopying()
 	if e.At.IsZero() {
 		e.At = t.at
 	}

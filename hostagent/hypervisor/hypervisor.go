@@ -100,6 +100,9 @@ type Spec struct {
 	ConsoleSocket string
 	ConsoleLog    string
 	VNC           bool // a display on a unix socket; left out where QEMU has none
+	GuestAgent    bool // a channel for qemu-guest-agent
+	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
+	Template bool
 }
 
 // Accel is how guest instructions run.

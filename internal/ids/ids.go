@@ -51,6 +51,7 @@ const (
 	ImportImage     = "import-ami"
 	ImportSnapshot  = "import-snap"
 	ExportImage     = "export-ami"
+	Template        = "template" // of a fast launch
 	Server          = "server"
 )
 

@@ -121,7 +121,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16, 0}
+	return file_agent_proto_rawDescGZIP(), []int{18, 0}
 }
 
 type NATStatus_State int32
@@ -167,7 +167,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51, 0}
+	return file_agent_proto_rawDescGZIP(), []int{53, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -215,7 +215,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53, 0}
+	return file_agent_proto_rawDescGZIP(), []int{55, 0}
 }
 
 type VolumeStatus_State int32
@@ -264,7 +264,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55, 0}
+	return file_agent_proto_rawDescGZIP(), []int{57, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -317,7 +317,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56, 0}
+	return file_agent_proto_rawDescGZIP(), []int{58, 0}
 }
 
 type FromAgent struct {
@@ -776,6 +776,7 @@ type Hello struct {
 	Disks         int32                  `protobuf:"varint,182,opt,name=disks,proto3" json:"disks,omitempty"`                             // how many disks a guest can have here, its root included; 0: the root alone
 	Parts         bool                   `protobuf:"varint,270,opt,name=parts,proto3" json:"parts,omitempty"`                             // it takes updates in parts
 	Flat          bool                   `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`                               // it takes the interfaces of VPCs one by one: see Neighbour
+	Features      []string               `protobuf:"bytes,500,rep,name=features,proto3" json:"features,omitempty"`                        // what guests can have here: see model.Host.Features
 	Transfers     bool                   `protobuf:"varint,400,opt,name=transfers,proto3" json:"transfers,omitempty"`                     // it imports and exports disks
 	Alone         bool                   `protobuf:"varint,111,opt,name=alone,proto3" json:"alone,omitempty"`                             // with flat: and needs none, as its guests are simulated and reach nobody
 	unknownFields protoimpl.UnknownFields
@@ -936,6 +937,13 @@ func (x *Hello) GetFlat() bool {
 		return x.Flat
 	}
 	return false
+}
+
+func (x *Hello) GetFeatures() []string {
+	if x != nil {
+		return x.Features
+	}
+	return nil
 }
 
 func (x *Hello) GetTransfers() bool {
@@ -1272,7 +1280,7 @@ func (x *Update) GetMore() bool {
 
 // Item is one thing this host is to have. Keys: boot/<instance>, volume/<id>,
 // vpc/<id>, group/<id>, remote/<interface>, nic/<interface>, nat/<interface>, list/<id>,
-// members/all, snapshot/<id>, line/<id>, export/<id>.
+// members/all, snapshot/<id>, line/<id>, export/<id>, template/<id>.
 type Item struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
@@ -1291,6 +1299,7 @@ type Item struct {
 	//	*Item_Snapshot
 	//	*Item_Line
 	//	*Item_Export
+	//	*Item_Template
 	Value isItem_Value `protobuf_oneof:"value"`
 	// kept is set by the host on what it goes on with though no server names it any more: a
 	// guest that runs, and what it needs.
@@ -1460,6 +1469,15 @@ func (x *Item) GetExport() *Export {
 	return nil
 }
 
+func (x *Item) GetTemplate() *Template {
+	if x != nil {
+		if x, ok := x.Value.(*Item_Template); ok {
+			return x.Template
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetKept() bool {
 	if x != nil {
 		return x.Kept
@@ -1523,6 +1541,10 @@ type Item_Export struct {
 	Export *Export `protobuf:"bytes,400,opt,name=export,proto3,oneof"`
 }
 
+type Item_Template struct {
+	Template *Template `protobuf:"bytes,500,opt,name=template,proto3,oneof"`
+}
+
 func (*Item_Boot) isItem_Value() {}
 
 func (*Item_Volume) isItem_Value() {}
@@ -1548,6 +1570,8 @@ func (*Item_Snapshot) isItem_Value() {}
 func (*Item_Line) isItem_Value() {}
 
 func (*Item_Export) isItem_Value() {}
+
+func (*Item_Template) isItem_Value() {}
 
 // Boot is one incarnation of an instance, to be run or ended on this host.
 type Boot struct {
@@ -1582,7 +1606,15 @@ type Boot struct {
 	Firmware []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`
 	Disks    []*Disk  `protobuf:"bytes,180,rep,name=disks,proto3" json:"disks,omitempty"` // volumes besides the root
 	// uefi_data is what the variables of the guest's firmware begin as, in EC2's form, where firmware has "uefi-variables".
-	UefiData      []byte `protobuf:"bytes,430,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"`
+	UefiData []byte `protobuf:"bytes,430,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"`
+	// memory names saved memory: the boot that was hibernated, or a Template. A guest that starts continues from it if the
+	// host has it, and boots as usual if not. With hibernate, a guest that is to end is saved under that name instead.
+	Memory     string `protobuf:"bytes,500,opt,name=memory,proto3" json:"memory,omitempty"`
+	Hibernate  bool   `protobuf:"varint,501,opt,name=hibernate,proto3" json:"hibernate,omitempty"`
+	GuestAgent bool   `protobuf:"varint,502,opt,name=guest_agent,json=guestAgent,proto3" json:"guest_agent,omitempty"` // the guest has a channel for qemu-guest-agent
+	// The instance store: empty disks that live as long as this boot.
+	StoreDisks    int32 `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
+	StoreGb       int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"` // of each
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1771,6 +1803,155 @@ func (x *Boot) GetUefiData() []byte {
 	return nil
 }
 
+func (x *Boot) GetMemory() string {
+	if x != nil {
+		return x.Memory
+	}
+	return ""
+}
+
+func (x *Boot) GetHibernate() bool {
+	if x != nil {
+		return x.Hibernate
+	}
+	return false
+}
+
+func (x *Boot) GetGuestAgent() bool {
+	if x != nil {
+		return x.GuestAgent
+	}
+	return false
+}
+
+func (x *Boot) GetStoreDisks() int32 {
+	if x != nil {
+		return x.StoreDisks
+	}
+	return 0
+}
+
+func (x *Boot) GetStoreGb() int32 {
+	if x != nil {
+		return x.StoreGb
+	}
+	return 0
+}
+
+// Template is a guest that the host boots once, without a network, and saves. Fast launches continue from it.
+type Template struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Guest         *Boot                  `protobuf:"bytes,2,opt,name=guest,proto3" json:"guest,omitempty"` // its size and firmware
+	Root          *Volume                `protobuf:"bytes,3,opt,name=root,proto3" json:"root,omitempty"`   // its size and origin; the host chooses the id
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Template) Reset() {
+	*x = Template{}
+	mi := &file_agent_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Template) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Template) ProtoMessage() {}
+
+func (x *Template) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Template.ProtoReflect.Descriptor instead.
+func (*Template) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *Template) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Template) GetGuest() *Boot {
+	if x != nil {
+		return x.Guest
+	}
+	return nil
+}
+
+func (x *Template) GetRoot() *Volume {
+	if x != nil {
+		return x.Root
+	}
+	return nil
+}
+
+// TemplateStatus says that a Template is ready on this host, or why it will not be.
+type TemplateStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Failure       string                 `protobuf:"bytes,2,opt,name=failure,proto3" json:"failure,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TemplateStatus) Reset() {
+	*x = TemplateStatus{}
+	mi := &file_agent_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TemplateStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TemplateStatus) ProtoMessage() {}
+
+func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
+func (*TemplateStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *TemplateStatus) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *TemplateStatus) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
 // Disk is a volume besides the root, as a guest has it.
 type Disk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1784,7 +1965,7 @@ type Disk struct {
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[13]
+	mi := &file_agent_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1796,7 +1977,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[13]
+	mi := &file_agent_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1809,7 +1990,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{13}
+	return file_agent_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -1852,7 +2033,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1864,7 +2045,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1877,7 +2058,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{14}
+	return file_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *From) GetHost() string {
@@ -1915,7 +2096,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1927,7 +2108,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1940,7 +2121,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{15}
+	return file_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -1998,7 +2179,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2010,7 +2191,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2023,7 +2204,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16}
+	return file_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Interface) GetId() string {
@@ -2121,7 +2302,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2133,7 +2314,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2146,7 +2327,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{17}
+	return file_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -2176,7 +2357,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2188,7 +2369,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2201,7 +2382,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{18}
+	return file_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *NATGateway) GetId() string {
@@ -2268,7 +2449,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2280,7 +2461,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2293,7 +2474,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19}
+	return file_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -2497,7 +2678,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2509,7 +2690,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2522,7 +2703,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -2570,7 +2751,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2582,7 +2763,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2595,7 +2776,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -2714,7 +2895,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2726,7 +2907,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2739,7 +2920,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -2789,7 +2970,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2801,7 +2982,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2814,7 +2995,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Volume) GetId() string {
@@ -2933,7 +3114,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2945,7 +3126,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2958,7 +3139,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -2985,7 +3166,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2997,7 +3178,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3010,7 +3191,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -3032,7 +3213,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3044,7 +3225,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3057,7 +3238,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -3101,7 +3282,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3113,7 +3294,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3126,7 +3307,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Snapshot) GetId() string {
@@ -3215,7 +3396,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3227,7 +3408,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3240,7 +3421,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Import) GetUrl() string {
@@ -3308,7 +3489,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3320,7 +3501,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3333,7 +3514,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Export) GetId() string {
@@ -3397,7 +3578,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3409,7 +3590,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3422,7 +3603,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -3460,7 +3641,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3472,7 +3653,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3485,7 +3666,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Line) GetId() string {
@@ -3536,7 +3717,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3548,7 +3729,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3561,7 +3742,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *VPC) GetId() string {
@@ -3658,7 +3839,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3670,7 +3851,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3683,7 +3864,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ACL) GetId() string {
@@ -3714,7 +3895,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3726,7 +3907,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3739,7 +3920,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -3796,7 +3977,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3808,7 +3989,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3821,7 +4002,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Peering) GetId() string {
@@ -3862,7 +4043,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3874,7 +4055,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3887,7 +4068,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *PrefixList) GetId() string {
@@ -3918,7 +4099,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3930,7 +4111,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3943,7 +4124,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Name) GetHost() string {
@@ -3991,7 +4172,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4003,7 +4184,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4016,7 +4197,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *FlowLog) GetId() string {
@@ -4082,7 +4263,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4094,7 +4275,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4107,7 +4288,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -4160,7 +4341,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4172,7 +4353,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4185,7 +4366,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Subnet) GetId() string {
@@ -4247,7 +4428,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4259,7 +4440,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4272,7 +4453,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Route) GetDestination() string {
@@ -4301,7 +4482,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4313,7 +4494,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4326,7 +4507,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -4352,7 +4533,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4364,7 +4545,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4377,7 +4558,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Remote) GetId() string {
@@ -4449,7 +4630,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4461,7 +4642,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4474,7 +4655,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Group) GetId() string {
@@ -4528,7 +4709,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4540,7 +4721,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4553,7 +4734,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Neighbour) GetId() string {
@@ -4607,7 +4788,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4619,7 +4800,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4632,7 +4813,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Rule) GetId() string {
@@ -4698,6 +4879,7 @@ type Report struct {
 	Volumes       []*VolumeStatus        `protobuf:"bytes,2,rep,name=volumes,proto3" json:"volumes,omitempty"`
 	Nats          []*NATStatus           `protobuf:"bytes,170,rep,name=nats,proto3" json:"nats,omitempty"`
 	Snapshots     []*SnapshotStatus      `protobuf:"bytes,290,rep,name=snapshots,proto3" json:"snapshots,omitempty"`
+	Templates     []*TemplateStatus      `protobuf:"bytes,500,rep,name=templates,proto3" json:"templates,omitempty"`
 	Kept          *KeptGuests            `protobuf:"bytes,200,opt,name=kept,proto3" json:"kept,omitempty"` // none: nothing is said of them
 	Host          *HostStatus            `protobuf:"bytes,250,opt,name=host,proto3" json:"host,omitempty"` // missing: as it was
 	unknownFields protoimpl.UnknownFields
@@ -4706,7 +4888,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4718,7 +4900,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4731,7 +4913,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -4762,6 +4944,13 @@ func (x *Report) GetSnapshots() []*SnapshotStatus {
 	return nil
 }
 
+func (x *Report) GetTemplates() []*TemplateStatus {
+	if x != nil {
+		return x.Templates
+	}
+	return nil
+}
+
 func (x *Report) GetKept() *KeptGuests {
 	if x != nil {
 		return x.Kept
@@ -4786,7 +4975,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4798,7 +4987,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4811,7 +5000,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -4834,7 +5023,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4846,7 +5035,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4859,7 +5048,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -4910,7 +5099,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4922,7 +5111,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4935,7 +5124,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -5013,7 +5202,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5025,7 +5214,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5038,7 +5227,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *NATStatus) GetId() string {
@@ -5081,7 +5270,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5093,7 +5282,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5106,7 +5295,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -5225,7 +5414,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5237,7 +5426,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5250,7 +5439,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -5278,7 +5467,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5290,7 +5479,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5303,7 +5492,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Step) GetName() string {
@@ -5343,7 +5532,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5355,7 +5544,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5368,7 +5557,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -5447,7 +5636,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5459,7 +5648,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5472,7 +5661,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -5581,7 +5770,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5593,7 +5782,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5606,7 +5795,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Command) GetId() uint64 {
@@ -5877,7 +6066,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5889,7 +6078,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5902,7 +6091,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -5923,7 +6112,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5935,7 +6124,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5948,7 +6137,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -5971,7 +6160,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5983,7 +6172,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5996,7 +6185,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *KeepState) GetName() string {
@@ -6041,7 +6230,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6053,7 +6242,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6066,7 +6255,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -6113,7 +6302,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6125,7 +6314,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6138,7 +6327,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -6194,7 +6383,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6206,7 +6395,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6219,7 +6408,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -6255,7 +6444,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6267,7 +6456,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6280,7 +6469,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -6317,7 +6506,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6329,7 +6518,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6342,7 +6531,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -6384,7 +6573,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6396,7 +6585,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6409,7 +6598,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -6436,7 +6625,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6448,7 +6637,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6461,7 +6650,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -6488,7 +6677,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6500,7 +6689,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6513,7 +6702,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -6541,7 +6730,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6553,7 +6742,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6566,7 +6755,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -6596,7 +6785,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6608,7 +6797,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6621,7 +6810,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -6661,7 +6850,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6673,7 +6862,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6686,7 +6875,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -6713,7 +6902,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6725,7 +6914,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6738,7 +6927,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -6812,7 +7001,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6824,7 +7013,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6837,7 +7026,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -6895,7 +7084,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6907,7 +7096,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6920,7 +7109,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -6962,7 +7151,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6974,7 +7163,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6987,7 +7176,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Watch) GetName() string {
@@ -7050,7 +7239,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7062,7 +7251,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7075,7 +7264,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *EndWatch) GetName() string {
@@ -7108,7 +7297,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7120,7 +7309,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7133,7 +7322,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -7198,7 +7387,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7210,7 +7399,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7223,7 +7412,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Sighting) GetLink() string {
@@ -7266,7 +7455,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7278,7 +7467,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7291,7 +7480,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -7335,7 +7524,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7347,7 +7536,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7360,7 +7549,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -7410,7 +7599,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7422,7 +7611,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7435,7 +7624,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Visitor) GetHostId() string {
@@ -7467,7 +7656,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7479,7 +7668,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7492,7 +7681,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 type TrustReply struct {
@@ -7504,7 +7693,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7516,7 +7705,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7529,7 +7718,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -7550,7 +7739,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7562,7 +7751,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7575,7 +7764,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -7607,7 +7796,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7619,7 +7808,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7632,7 +7821,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -7688,7 +7877,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7700,7 +7889,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7713,7 +7902,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -7743,7 +7932,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7755,7 +7944,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7768,7 +7957,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -7821,7 +8010,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06Server\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x12\n" +
-	"\x04keys\x18< \x03(\tR\x04keys\"\x85\x04\n" +
+	"\x04keys\x18< \x03(\tR\x04keys\"\xa2\x04\n" +
 	"\x05Hello\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -7845,7 +8034,8 @@ const file_agent_proto_rawDesc = "" +
 	"\astorage\x18\v \x01(\tR\astorage\x12\x15\n" +
 	"\x05disks\x18\xb6\x01 \x01(\x05R\x05disks\x12\x15\n" +
 	"\x05parts\x18\x8e\x02 \x01(\bR\x05parts\x12\x12\n" +
-	"\x04flat\x18n \x01(\bR\x04flat\x12\x1d\n" +
+	"\x04flat\x18n \x01(\bR\x04flat\x12\x1b\n" +
+	"\bfeatures\x18\xf4\x03 \x03(\tR\bfeatures\x12\x1d\n" +
 	"\ttransfers\x18\x90\x03 \x01(\bR\ttransfers\x12\x14\n" +
 	"\x05alone\x18o \x01(\bR\x05alone\"|\n" +
 	"\aWelcome\x12\x1b\n" +
@@ -7869,7 +8059,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xc0\x05\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xf8\x05\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -7885,9 +8075,10 @@ const file_agent_proto_rawDesc = "" +
 	"\tneighbour\x18n \x01(\v2\x18.mica.agent.v1.NeighbourH\x00R\tneighbour\x126\n" +
 	"\bsnapshot\x18\xa2\x02 \x01(\v2\x17.mica.agent.v1.SnapshotH\x00R\bsnapshot\x12*\n" +
 	"\x04line\x18\xa3\x02 \x01(\v2\x13.mica.agent.v1.LineH\x00R\x04line\x120\n" +
-	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x12\x13\n" +
+	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
+	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xe3\x06\n" +
+	"\x05value\"\xfb\a\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -7918,12 +8109,26 @@ const file_agent_proto_rawDesc = "" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12\x1a\n" +
 	"\bfirmware\x18d \x03(\tR\bfirmware\x12*\n" +
 	"\x05disks\x18\xb4\x01 \x03(\v2\x13.mica.agent.v1.DiskR\x05disks\x12\x1c\n" +
-	"\tuefi_data\x18\xae\x03 \x01(\fR\buefiData\"<\n" +
+	"\tuefi_data\x18\xae\x03 \x01(\fR\buefiData\x12\x17\n" +
+	"\x06memory\x18\xf4\x03 \x01(\tR\x06memory\x12\x1d\n" +
+	"\thibernate\x18\xf5\x03 \x01(\bR\thibernate\x12 \n" +
+	"\vguest_agent\x18\xf6\x03 \x01(\bR\n" +
+	"guestAgent\x12 \n" +
+	"\vstore_disks\x18\xf7\x03 \x01(\x05R\n" +
+	"storeDisks\x12\x1a\n" +
+	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
 	"WANT_ENDED\x10\x01\x12\x12\n" +
-	"\x0eWANT_DESTROYED\x10\x02\"\x94\x01\n" +
+	"\x0eWANT_DESTROYED\x10\x02\"p\n" +
+	"\bTemplate\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
+	"\x05guest\x18\x02 \x01(\v2\x13.mica.agent.v1.BootR\x05guest\x12)\n" +
+	"\x04root\x18\x03 \x01(\v2\x15.mica.agent.v1.VolumeR\x04root\":\n" +
+	"\x0eTemplateStatus\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
+	"\afailure\x18\x02 \x01(\tR\afailure\"\x94\x01\n" +
 	"\x04Disk\x12\x1b\n" +
 	"\tvolume_id\x18\x01 \x01(\tR\bvolumeId\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x1e\n" +
@@ -8202,12 +8407,13 @@ const file_agent_proto_rawDesc = "" +
 	"\x04cidr\x18\x06 \x01(\tR\x04cidr\x12\x14\n" +
 	"\x05group\x18\a \x01(\tR\x05group\x12\x1f\n" +
 	"\vprefix_list\x18\x14 \x01(\tR\n" +
-	"prefixList\"\xbd\x02\n" +
+	"prefixList\"\xfb\x02\n" +
 	"\x06Report\x12/\n" +
 	"\x05boots\x18\x01 \x03(\v2\x19.mica.agent.v1.BootStatusR\x05boots\x125\n" +
 	"\avolumes\x18\x02 \x03(\v2\x1b.mica.agent.v1.VolumeStatusR\avolumes\x12-\n" +
 	"\x04nats\x18\xaa\x01 \x03(\v2\x18.mica.agent.v1.NATStatusR\x04nats\x12<\n" +
-	"\tsnapshots\x18\xa2\x02 \x03(\v2\x1d.mica.agent.v1.SnapshotStatusR\tsnapshots\x12.\n" +
+	"\tsnapshots\x18\xa2\x02 \x03(\v2\x1d.mica.agent.v1.SnapshotStatusR\tsnapshots\x12<\n" +
+	"\ttemplates\x18\xf4\x03 \x03(\v2\x1d.mica.agent.v1.TemplateStatusR\ttemplates\x12.\n" +
 	"\x04kept\x18\xc8\x01 \x01(\v2\x19.mica.agent.v1.KeptGuestsR\x04kept\x12.\n" +
 	"\x04host\x18\xfa\x01 \x01(\v2\x19.mica.agent.v1.HostStatusR\x04host\">\n" +
 	"\n" +
@@ -8505,7 +8711,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 91)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 93)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),              // 0: mica.agent.v1.Boot.Want
 	(Interface_Detach)(0),       // 1: mica.agent.v1.Interface.Detach
@@ -8526,197 +8732,203 @@ var file_agent_proto_goTypes = []any{
 	(*Update)(nil),              // 16: mica.agent.v1.Update
 	(*Item)(nil),                // 17: mica.agent.v1.Item
 	(*Boot)(nil),                // 18: mica.agent.v1.Boot
-	(*Disk)(nil),                // 19: mica.agent.v1.Disk
-	(*From)(nil),                // 20: mica.agent.v1.From
-	(*To)(nil),                  // 21: mica.agent.v1.To
-	(*Interface)(nil),           // 22: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),      // 23: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),          // 24: mica.agent.v1.NATGateway
-	(*Metadata)(nil),            // 25: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),     // 26: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),       // 27: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),         // 28: mica.agent.v1.AddressMeta
-	(*Volume)(nil),              // 29: mica.agent.v1.Volume
-	(*KeyRequest)(nil),          // 30: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),             // 31: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),          // 32: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),            // 33: mica.agent.v1.Snapshot
-	(*Import)(nil),              // 34: mica.agent.v1.Import
-	(*Export)(nil),              // 35: mica.agent.v1.Export
-	(*Upload)(nil),              // 36: mica.agent.v1.Upload
-	(*Line)(nil),                // 37: mica.agent.v1.Line
-	(*VPC)(nil),                 // 38: mica.agent.v1.VPC
-	(*ACL)(nil),                 // 39: mica.agent.v1.ACL
-	(*ACLEntry)(nil),            // 40: mica.agent.v1.ACLEntry
-	(*Peering)(nil),             // 41: mica.agent.v1.Peering
-	(*PrefixList)(nil),          // 42: mica.agent.v1.PrefixList
-	(*Name)(nil),                // 43: mica.agent.v1.Name
-	(*FlowLog)(nil),             // 44: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),         // 45: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),              // 46: mica.agent.v1.Subnet
-	(*Route)(nil),               // 47: mica.agent.v1.Route
-	(*Members)(nil),             // 48: mica.agent.v1.Members
-	(*Remote)(nil),              // 49: mica.agent.v1.Remote
-	(*Group)(nil),               // 50: mica.agent.v1.Group
-	(*Neighbour)(nil),           // 51: mica.agent.v1.Neighbour
-	(*Rule)(nil),                // 52: mica.agent.v1.Rule
-	(*Report)(nil),              // 53: mica.agent.v1.Report
-	(*KeptGuests)(nil),          // 54: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),           // 55: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),          // 56: mica.agent.v1.HostStatus
-	(*NATStatus)(nil),           // 57: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),          // 58: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),    // 59: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                // 60: mica.agent.v1.Step
-	(*VolumeStatus)(nil),        // 61: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),      // 62: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),             // 63: mica.agent.v1.Command
-	(*ReadVariables)(nil),       // 64: mica.agent.v1.ReadVariables
-	(*MoveRepository)(nil),      // 65: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),           // 66: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),      // 67: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),          // 68: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),           // 69: mica.agent.v1.BlockList
-	(*GetBlock)(nil),            // 70: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),            // 71: mica.agent.v1.PutBlock
-	(*EndKept)(nil),             // 72: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),       // 73: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),         // 74: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),          // 75: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),          // 76: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),         // 77: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),               // 78: mica.agent.v1.Probe
-	(*ProbeResult)(nil),         // 79: mica.agent.v1.ProbeResult
-	(*Counter)(nil),             // 80: mica.agent.v1.Counter
-	(*Watch)(nil),               // 81: mica.agent.v1.Watch
-	(*EndWatch)(nil),            // 82: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),         // 83: mica.agent.v1.WatchResult
-	(*Sighting)(nil),            // 84: mica.agent.v1.Sighting
-	(*Reply)(nil),               // 85: mica.agent.v1.Reply
-	(*Chunk)(nil),               // 86: mica.agent.v1.Chunk
-	(*Visitor)(nil),             // 87: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),        // 88: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),          // 89: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),  // 90: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),     // 91: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),  // 92: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),    // 93: mica.agent.v1.ConnectKeysReply
-	nil,                         // 94: mica.agent.v1.Metadata.TagsEntry
-	nil,                         // 95: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                         // 96: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Template)(nil),            // 19: mica.agent.v1.Template
+	(*TemplateStatus)(nil),      // 20: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                // 21: mica.agent.v1.Disk
+	(*From)(nil),                // 22: mica.agent.v1.From
+	(*To)(nil),                  // 23: mica.agent.v1.To
+	(*Interface)(nil),           // 24: mica.agent.v1.Interface
+	(*PrivateAddress)(nil),      // 25: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),          // 26: mica.agent.v1.NATGateway
+	(*Metadata)(nil),            // 27: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),     // 28: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),       // 29: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),         // 30: mica.agent.v1.AddressMeta
+	(*Volume)(nil),              // 31: mica.agent.v1.Volume
+	(*KeyRequest)(nil),          // 32: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),             // 33: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),          // 34: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),            // 35: mica.agent.v1.Snapshot
+	(*Import)(nil),              // 36: mica.agent.v1.Import
+	(*Export)(nil),              // 37: mica.agent.v1.Export
+	(*Upload)(nil),              // 38: mica.agent.v1.Upload
+	(*Line)(nil),                // 39: mica.agent.v1.Line
+	(*VPC)(nil),                 // 40: mica.agent.v1.VPC
+	(*ACL)(nil),                 // 41: mica.agent.v1.ACL
+	(*ACLEntry)(nil),            // 42: mica.agent.v1.ACLEntry
+	(*Peering)(nil),             // 43: mica.agent.v1.Peering
+	(*PrefixList)(nil),          // 44: mica.agent.v1.PrefixList
+	(*Name)(nil),                // 45: mica.agent.v1.Name
+	(*FlowLog)(nil),             // 46: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),         // 47: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),              // 48: mica.agent.v1.Subnet
+	(*Route)(nil),               // 49: mica.agent.v1.Route
+	(*Members)(nil),             // 50: mica.agent.v1.Members
+	(*Remote)(nil),              // 51: mica.agent.v1.Remote
+	(*Group)(nil),               // 52: mica.agent.v1.Group
+	(*Neighbour)(nil),           // 53: mica.agent.v1.Neighbour
+	(*Rule)(nil),                // 54: mica.agent.v1.Rule
+	(*Report)(nil),              // 55: mica.agent.v1.Report
+	(*KeptGuests)(nil),          // 56: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),           // 57: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),          // 58: mica.agent.v1.HostStatus
+	(*NATStatus)(nil),           // 59: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),          // 60: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),    // 61: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                // 62: mica.agent.v1.Step
+	(*VolumeStatus)(nil),        // 63: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),      // 64: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),             // 65: mica.agent.v1.Command
+	(*ReadVariables)(nil),       // 66: mica.agent.v1.ReadVariables
+	(*MoveRepository)(nil),      // 67: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),           // 68: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),      // 69: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),          // 70: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),           // 71: mica.agent.v1.BlockList
+	(*GetBlock)(nil),            // 72: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),            // 73: mica.agent.v1.PutBlock
+	(*EndKept)(nil),             // 74: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),       // 75: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),         // 76: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),          // 77: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),          // 78: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),         // 79: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),               // 80: mica.agent.v1.Probe
+	(*ProbeResult)(nil),         // 81: mica.agent.v1.ProbeResult
+	(*Counter)(nil),             // 82: mica.agent.v1.Counter
+	(*Watch)(nil),               // 83: mica.agent.v1.Watch
+	(*EndWatch)(nil),            // 84: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),         // 85: mica.agent.v1.WatchResult
+	(*Sighting)(nil),            // 86: mica.agent.v1.Sighting
+	(*Reply)(nil),               // 87: mica.agent.v1.Reply
+	(*Chunk)(nil),               // 88: mica.agent.v1.Chunk
+	(*Visitor)(nil),             // 89: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),        // 90: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),          // 91: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),  // 92: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),     // 93: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),  // 94: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),    // 95: mica.agent.v1.ConnectKeysReply
+	nil,                         // 96: mica.agent.v1.Metadata.TagsEntry
+	nil,                         // 97: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                         // 98: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
-	11, // 0: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	14, // 1: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	53, // 2: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	85, // 3: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	12, // 4: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	16, // 5: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	63, // 6: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	15, // 7: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	8,  // 8: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	9,  // 9: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	10, // 10: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	10, // 11: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	13, // 12: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	17, // 13: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	13, // 14: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	18, // 15: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	29, // 16: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	38, // 17: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	50, // 18: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	49, // 19: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	24, // 20: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	44, // 21: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	42, // 22: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	48, // 23: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	51, // 24: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	33, // 25: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	37, // 26: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	35, // 27: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	0,  // 28: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	22, // 29: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	25, // 30: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	20, // 31: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	21, // 32: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	19, // 33: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	1,  // 34: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	23, // 35: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	1,  // 36: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	22, // 37: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	94, // 38: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	27, // 39: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	26, // 40: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	28, // 41: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	32, // 42: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	36, // 43: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	34, // 44: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	46, // 45: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	43, // 46: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	39, // 47: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	41, // 48: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	45, // 49: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	40, // 50: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	47, // 51: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	52, // 52: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	43, // 53: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	58, // 54: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	61, // 55: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	57, // 56: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	62, // 57: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	54, // 58: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	56, // 59: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	55, // 60: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	18, // 61: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	29, // 62: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	29, // 63: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	2,  // 64: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	60, // 65: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	59, // 66: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	3,  // 67: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	4,  // 68: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	5,  // 69: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	73, // 70: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	74, // 71: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	77, // 72: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	78, // 73: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	81, // 74: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	82, // 75: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	72, // 76: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	68, // 77: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	70, // 78: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	71, // 79: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	65, // 80: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	66, // 81: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	67, // 82: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	75, // 83: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	64, // 84: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	76, // 85: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	80, // 86: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	84, // 87: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	80, // 88: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	87, // 89: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	95, // 90: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	96, // 91: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	6,  // 92: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	86, // 93: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	90, // 94: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	86, // 95: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	88, // 96: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	30, // 97: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	92, // 98: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,  // 99: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	86, // 100: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	91, // 101: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	86, // 102: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	89, // 103: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	31, // 104: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	93, // 105: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	99, // [99:106] is the sub-list for method output_type
-	92, // [92:99] is the sub-list for method input_type
-	92, // [92:92] is the sub-list for extension type_name
-	92, // [92:92] is the sub-list for extension extendee
-	0,  // [0:92] is the sub-list for field type_name
+	11,  // 0: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	14,  // 1: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	55,  // 2: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	87,  // 3: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	12,  // 4: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	16,  // 5: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	65,  // 6: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	15,  // 7: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	8,   // 8: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	9,   // 9: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	10,  // 10: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	10,  // 11: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	13,  // 12: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	17,  // 13: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	13,  // 14: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	18,  // 15: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	31,  // 16: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	40,  // 17: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	52,  // 18: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	51,  // 19: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	26,  // 20: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	46,  // 21: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	44,  // 22: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	50,  // 23: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	53,  // 24: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	35,  // 25: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	39,  // 26: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	37,  // 27: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	19,  // 28: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	0,   // 29: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	24,  // 30: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	27,  // 31: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	22,  // 32: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	23,  // 33: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	21,  // 34: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	18,  // 35: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	31,  // 36: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	1,   // 37: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	25,  // 38: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	1,   // 39: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	24,  // 40: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	96,  // 41: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	29,  // 42: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	28,  // 43: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	30,  // 44: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	34,  // 45: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	38,  // 46: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	36,  // 47: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	48,  // 48: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	45,  // 49: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	41,  // 50: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	43,  // 51: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	47,  // 52: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	42,  // 53: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	49,  // 54: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	54,  // 55: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	45,  // 56: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	60,  // 57: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	63,  // 58: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	59,  // 59: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	64,  // 60: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	20,  // 61: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	56,  // 62: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	58,  // 63: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	57,  // 64: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	18,  // 65: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	31,  // 66: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	31,  // 67: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	2,   // 68: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	62,  // 69: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	61,  // 70: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	3,   // 71: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	4,   // 72: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	5,   // 73: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	75,  // 74: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	76,  // 75: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	79,  // 76: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	80,  // 77: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	83,  // 78: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	84,  // 79: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	74,  // 80: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	70,  // 81: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	72,  // 82: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	73,  // 83: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	67,  // 84: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	68,  // 85: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	69,  // 86: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	77,  // 87: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	66,  // 88: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	78,  // 89: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	82,  // 90: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	86,  // 91: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	82,  // 92: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	89,  // 93: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	97,  // 94: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	98,  // 95: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	6,   // 96: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	88,  // 97: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	92,  // 98: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	88,  // 99: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	90,  // 100: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	32,  // 101: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	94,  // 102: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 103: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	88,  // 104: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	93,  // 105: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	88,  // 106: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	91,  // 107: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	33,  // 108: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	95,  // 109: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	103, // [103:110] is the sub-list for method output_type
+	96,  // [96:103] is the sub-list for method input_type
+	96,  // [96:96] is the sub-list for extension type_name
+	96,  // [96:96] is the sub-list for extension extendee
+	0,   // [0:96] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -8752,8 +8964,9 @@ func file_agent_proto_init() {
 		(*Item_Snapshot)(nil),
 		(*Item_Line)(nil),
 		(*Item_Export)(nil),
+		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[57].OneofWrappers = []any{
+	file_agent_proto_msgTypes[59].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -8777,7 +8990,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   91,
+			NumMessages:   93,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

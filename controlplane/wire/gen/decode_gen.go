@@ -1850,6 +1850,19 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreationDateCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MaximumDaysSinceCreated":
+			v.MaximumDaysSinceCreated = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreditSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2322,6 +2335,19 @@ func (v *DeleteVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeprecationTimeCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MaximumDaysSinceDeprecated":
+			v.MaximumDaysSinceDeprecated = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeregisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2578,6 +2604,38 @@ func (v *DescribeExportImageTasksRequest) DecodeQuery(d *query.Decoder, n *query
 			d.InRange(k, v.MaxResults, 1, 500)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeFastLaunchImagesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ImageId":
+			v.ImageIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ImageIds = append(v.ImageIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 0, 200)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4160,6 +4218,19 @@ func (v *DetachVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DisableAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisableEbsEncryptionByDefaultRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -4170,6 +4241,24 @@ func (v *DisableEbsEncryptionByDefaultRequest) DecodeQuery(d *query.Decoder, n *
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DisableFastLaunchRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ImageId":
+			v.ImageId = d.String(k)
+		case "Force":
+			v.Force = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ImageId != nil, n, "ImageId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -4472,6 +4561,22 @@ func (v *EnaSrdUdpSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *EnableAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AllowedImagesSettingsState":
+			v.AllowedImagesSettingsState = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AllowedImagesSettingsState != nil, n, "AllowedImagesSettingsState")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *EnableEbsEncryptionByDefaultRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -4482,6 +4587,34 @@ func (v *EnableEbsEncryptionByDefaultRequest) DecodeQuery(d *query.Decoder, n *q
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EnableFastLaunchRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ImageId":
+			v.ImageId = d.String(k)
+		case "ResourceType":
+			v.ResourceType = d.String(k)
+		case "SnapshotConfiguration":
+			if e := new(FastLaunchSnapshotConfigurationRequest); d.Given(e, k) {
+				v.SnapshotConfiguration = e
+			}
+		case "LaunchTemplate":
+			if e := new(FastLaunchLaunchTemplateSpecificationRequest); d.Given(e, k) {
+				v.LaunchTemplate = e
+			}
+		case "MaxParallelLaunches":
+			v.MaxParallelLaunches = d.Int(k, 32)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ImageId != nil, n, "ImageId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -4678,6 +4811,37 @@ func (v *ExportTaskS3LocationRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *FastLaunchLaunchTemplateSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplateId":
+			v.LaunchTemplateId = d.String(k)
+		case "LaunchTemplateName":
+			v.LaunchTemplateName = d.String(k)
+		case "Version":
+			v.Version = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Version != nil, n, "Version")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FastLaunchSnapshotConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TargetResourceCount":
+			v.TargetResourceCount = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -4691,6 +4855,19 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.Values = append(v.Values, *e)
 				}
 			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5026,6 +5203,39 @@ func (v *IcmpTypeCode) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Code = d.Int(k, 32)
 		case "Type":
 			v.Type = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ImageCriterionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ImageProvider":
+			v.ImageProviders = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ImageProviders = append(v.ImageProviders, *e)
+				}
+			}
+		case "ImageName":
+			v.ImageNames = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ImageNames = append(v.ImageNames, *e)
+				}
+			}
+		case "DeprecationTimeCondition":
+			if e := new(DeprecationTimeCondition); d.Given(e, k) {
+				v.DeprecationTimeCondition = e
+			}
+		case "CreationDateCondition":
+			if e := new(CreationDateCondition); d.Given(e, k) {
+				v.CreationDateCondition = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -7346,6 +7556,26 @@ func (v *ReplaceIamInstanceProfileAssociationRequest) DecodeQuery(d *query.Decod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ImageCriterion":
+			v.ImageCriteria = []*ImageCriterionRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(ImageCriterionRequest)
+				e.DecodeQuery(d, k)
+				v.ImageCriteria = append(v.ImageCriteria, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ReplaceNetworkAclAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -9324,6 +9554,14 @@ func (v *DescribeExportImageTasksRequest) AsksDryRun() (asked, has bool) {
 func (v *DescribeExportImageTasksRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeFastLaunchImagesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeFastLaunchImagesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -9746,12 +9984,28 @@ func (v *DetachVolumeRequest) AsksDryRun() (asked, has bool) {
 func (v *DetachVolumeRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisableAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DisableAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableEbsEncryptionByDefaultRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DisableEbsEncryptionByDefaultRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisableFastLaunchRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DisableFastLaunchRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
@@ -9834,12 +10088,28 @@ func (v *DisassociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { retur
 func (v *DisassociateVpcCidrBlockRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *EnableAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *EnableAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableEbsEncryptionByDefaultRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *EnableEbsEncryptionByDefaultRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *EnableFastLaunchRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *EnableFastLaunchRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
@@ -9906,6 +10176,14 @@ func (v *ExportImageRequest) AsksDryRun() (asked, has bool) {
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *ExportImageRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *GetAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCapacityReservationUsageRequest) AsksDryRun() (asked, has bool) {
@@ -10334,6 +10612,16 @@ func (v *ReplaceIamInstanceProfileAssociationRequest) AsksDryRun() (asked, has b
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *ReplaceIamInstanceProfileAssociationRequest) Token() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) Token() (token *string, has bool) {
 	return nil, false
 }
 

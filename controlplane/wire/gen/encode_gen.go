@@ -1162,6 +1162,15 @@ func (v *CreateVpcResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CreationDateCondition) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<maximumDaysSinceCreated>", v.MaximumDaysSinceCreated)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CreditSpecification) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1358,6 +1367,15 @@ func (v *DeleteVpcPeeringConnectionResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeprecationTimeCondition) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<maximumDaysSinceDeprecated>", v.MaximumDaysSinceDeprecated)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeregisterImageResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1513,6 +1531,49 @@ func (v *DescribeExportImageTasksResult) AppendXML(b []byte) []byte {
 		b = append(b, "</exportImageTaskSet>"...)
 	}
 	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFastLaunchImagesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.FastLaunchImages != nil {
+		b = append(b, "<fastLaunchImageSet>"...)
+		for _, e := range v.FastLaunchImages {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</fastLaunchImageSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFastLaunchImagesSuccessItem) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.SnapshotConfiguration != nil {
+		b = append(b, "<snapshotConfiguration>"...)
+		b = v.SnapshotConfiguration.AppendXML(b)
+		b = append(b, "</snapshotConfiguration>"...)
+	}
+	if v.LaunchTemplate != nil {
+		b = append(b, "<launchTemplate>"...)
+		b = v.LaunchTemplate.AppendXML(b)
+		b = append(b, "</launchTemplate>"...)
+	}
+	b = xmlenc.Int(b, "<maxParallelLaunches>", v.MaxParallelLaunches)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
+	b = xmlenc.Time(b, "<stateTransitionTime>", v.StateTransitionTime)
 	return b
 }
 
@@ -2471,11 +2532,45 @@ func (v *DhcpOptions) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DisableAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allowedImagesSettingsState>", v.AllowedImagesSettingsState)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DisableEbsEncryptionByDefaultResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
 	b = xmlenc.Bool(b, "<ebsEncryptionByDefault>", v.EbsEncryptionByDefault)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DisableFastLaunchResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.SnapshotConfiguration != nil {
+		b = append(b, "<snapshotConfiguration>"...)
+		b = v.SnapshotConfiguration.AppendXML(b)
+		b = append(b, "</snapshotConfiguration>"...)
+	}
+	if v.LaunchTemplate != nil {
+		b = append(b, "<launchTemplate>"...)
+		b = v.LaunchTemplate.AppendXML(b)
+		b = append(b, "</launchTemplate>"...)
+	}
+	b = xmlenc.Int(b, "<maxParallelLaunches>", v.MaxParallelLaunches)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
+	b = xmlenc.Time(b, "<stateTransitionTime>", v.StateTransitionTime)
 	return b
 }
 
@@ -2828,11 +2923,45 @@ func (v *ElasticInferenceAcceleratorAssociation) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *EnableAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allowedImagesSettingsState>", v.AllowedImagesSettingsState)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *EnableEbsEncryptionByDefaultResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
 	b = xmlenc.Bool(b, "<ebsEncryptionByDefault>", v.EbsEncryptionByDefault)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EnableFastLaunchResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.SnapshotConfiguration != nil {
+		b = append(b, "<snapshotConfiguration>"...)
+		b = v.SnapshotConfiguration.AppendXML(b)
+		b = append(b, "</snapshotConfiguration>"...)
+	}
+	if v.LaunchTemplate != nil {
+		b = append(b, "<launchTemplate>"...)
+		b = v.LaunchTemplate.AppendXML(b)
+		b = append(b, "</launchTemplate>"...)
+	}
+	b = xmlenc.Int(b, "<maxParallelLaunches>", v.MaxParallelLaunches)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
+	b = xmlenc.Time(b, "<stateTransitionTime>", v.StateTransitionTime)
 	return b
 }
 
@@ -3291,6 +3420,26 @@ func (v *ExportTaskS3Location) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *FastLaunchLaunchTemplateSpecificationResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<launchTemplateId>", v.LaunchTemplateId)
+	b = xmlenc.String(b, "<launchTemplateName>", v.LaunchTemplateName)
+	b = xmlenc.String(b, "<version>", v.Version)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FastLaunchSnapshotConfigurationResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<targetResourceCount>", v.TargetResourceCount)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *FilterPortRange) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -3470,6 +3619,25 @@ func (v *FpgaInfo) AppendXML(b []byte) []byte {
 		b = append(b, "</fpgas>"...)
 	}
 	b = xmlenc.Int(b, "<totalFpgaMemoryInMiB>", v.TotalFpgaMemoryInMiB)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<state>", v.State)
+	if v.ImageCriteria != nil {
+		b = append(b, "<imageCriterionSet>"...)
+		for _, e := range v.ImageCriteria {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</imageCriterionSet>"...)
+	}
+	b = xmlenc.String(b, "<managedBy>", v.ManagedBy)
 	return b
 }
 
@@ -3931,6 +4099,7 @@ func (v *Image) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<sourceInstanceId>", v.SourceInstanceId)
 	b = xmlenc.String(b, "<deregistrationProtection>", v.DeregistrationProtection)
 	b = xmlenc.String(b, "<lastLaunchedTime>", v.LastLaunchedTime)
+	b = xmlenc.Bool(b, "<imageAllowed>", v.ImageAllowed)
 	b = xmlenc.String(b, "<sourceImageId>", v.SourceImageId)
 	b = xmlenc.String(b, "<sourceImageRegion>", v.SourceImageRegion)
 	return b
@@ -4018,6 +4187,38 @@ func (v *ImageAttribute) AppendXML(b []byte) []byte {
 		b = append(b, "<deregistrationProtection>"...)
 		b = v.DeregistrationProtection.AppendXML(b)
 		b = append(b, "</deregistrationProtection>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ImageCriterion) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ImageProviders != nil {
+		b = append(b, "<imageProviderSet>"...)
+		for _, e := range v.ImageProviders {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</imageProviderSet>"...)
+	}
+	if v.ImageNames != nil {
+		b = append(b, "<imageNameSet>"...)
+		for _, e := range v.ImageNames {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</imageNameSet>"...)
+	}
+	if v.DeprecationTimeCondition != nil {
+		b = append(b, "<deprecationTimeCondition>"...)
+		b = v.DeprecationTimeCondition.AppendXML(b)
+		b = append(b, "</deprecationTimeCondition>"...)
+	}
+	if v.CreationDateCondition != nil {
+		b = append(b, "<creationDateCondition>"...)
+		b = v.CreationDateCondition.AppendXML(b)
+		b = append(b, "</creationDateCondition>"...)
 	}
 	return b
 }
@@ -7167,6 +7368,15 @@ func (v *ReplaceIamInstanceProfileAssociationResult) AppendXML(b []byte) []byte 
 		b = v.IamInstanceProfileAssociation.AppendXML(b)
 		b = append(b, "</iamInstanceProfileAssociation>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ReplaceImageCriteriaInAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.ReturnValue)
 	return b
 }
 

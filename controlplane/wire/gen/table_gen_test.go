@@ -186,6 +186,27 @@ var table = wiretest.Table{
 	"DisableImageDeprecation": func() (query.Decodable, protocol.Output) {
 		return new(gen.DisableImageDeprecationRequest), new(gen.DisableImageDeprecationResult)
 	},
+	"EnableAllowedImagesSettings": func() (query.Decodable, protocol.Output) {
+		return new(gen.EnableAllowedImagesSettingsRequest), new(gen.EnableAllowedImagesSettingsResult)
+	},
+	"DisableAllowedImagesSettings": func() (query.Decodable, protocol.Output) {
+		return new(gen.DisableAllowedImagesSettingsRequest), new(gen.DisableAllowedImagesSettingsResult)
+	},
+	"GetAllowedImagesSettings": func() (query.Decodable, protocol.Output) {
+		return new(gen.GetAllowedImagesSettingsRequest), new(gen.GetAllowedImagesSettingsResult)
+	},
+	"ReplaceImageCriteriaInAllowedImagesSettings": func() (query.Decodable, protocol.Output) {
+		return new(gen.ReplaceImageCriteriaInAllowedImagesSettingsRequest), new(gen.ReplaceImageCriteriaInAllowedImagesSettingsResult)
+	},
+	"EnableFastLaunch": func() (query.Decodable, protocol.Output) {
+		return new(gen.EnableFastLaunchRequest), new(gen.EnableFastLaunchResult)
+	},
+	"DisableFastLaunch": func() (query.Decodable, protocol.Output) {
+		return new(gen.DisableFastLaunchRequest), new(gen.DisableFastLaunchResult)
+	},
+	"DescribeFastLaunchImages": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeFastLaunchImagesRequest), new(gen.DescribeFastLaunchImagesResult)
+	},
 	"EnableImageDeregistrationProtection": func() (query.Decodable, protocol.Output) {
 		return new(gen.EnableImageDeregistrationProtectionRequest), new(gen.EnableImageDeregistrationProtectionResult)
 	},

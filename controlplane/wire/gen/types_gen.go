@@ -1144,6 +1144,11 @@ type CreateVpcResult struct {
 	Vpc *Vpc `xml:"vpc"`
 }
 
+// CreationDateCondition is the structure of that name in the model.
+type CreationDateCondition struct {
+	MaximumDaysSinceCreated *int64 `xml:"maximumDaysSinceCreated"`
+}
+
 // CreditSpecification is the structure of that name in the model.
 type CreditSpecification struct {
 	CpuCredits *string `xml:"cpuCredits"`
@@ -1404,6 +1409,11 @@ type DeleteVpcRequest struct {
 	DryRun *bool
 }
 
+// DeprecationTimeCondition is the structure of that name in the model.
+type DeprecationTimeCondition struct {
+	MaximumDaysSinceDeprecated *int64 `xml:"maximumDaysSinceDeprecated"`
+}
+
 // DeregisterImageRequest is the structure of that name in the model.
 type DeregisterImageRequest struct {
 	ImageId                   *string
@@ -1528,6 +1538,34 @@ type DescribeExportImageTasksRequest struct {
 type DescribeExportImageTasksResult struct {
 	ExportImageTasks []*ExportImageTask `xml:"exportImageTaskSet>item"`
 	NextToken        *string            `xml:"nextToken"`
+}
+
+// DescribeFastLaunchImagesRequest is the structure of that name in the model.
+type DescribeFastLaunchImagesRequest struct {
+	ImageIds   []string
+	Filters    []*Filter
+	MaxResults *int64
+	NextToken  *string
+	DryRun     *bool
+}
+
+// DescribeFastLaunchImagesResult is the structure of that name in the model.
+type DescribeFastLaunchImagesResult struct {
+	FastLaunchImages []*DescribeFastLaunchImagesSuccessItem `xml:"fastLaunchImageSet>item"`
+	NextToken        *string                                `xml:"nextToken"`
+}
+
+// DescribeFastLaunchImagesSuccessItem is the structure of that name in the model.
+type DescribeFastLaunchImagesSuccessItem struct {
+	ImageId               *string                                        `xml:"imageId"`
+	ResourceType          *string                                        `xml:"resourceType"`
+	SnapshotConfiguration *FastLaunchSnapshotConfigurationResponse       `xml:"snapshotConfiguration"`
+	LaunchTemplate        *FastLaunchLaunchTemplateSpecificationResponse `xml:"launchTemplate"`
+	MaxParallelLaunches   *int64                                         `xml:"maxParallelLaunches"`
+	OwnerId               *string                                        `xml:"ownerId"`
+	State                 *string                                        `xml:"state"`
+	StateTransitionReason *string                                        `xml:"stateTransitionReason"`
+	StateTransitionTime   *time.Time                                     `xml:"stateTransitionTime"`
 }
 
 // DescribeFastSnapshotRestoreSuccessItem is the structure of that name in the model.
@@ -2318,6 +2356,16 @@ type DhcpOptions struct {
 	Tags               []*Tag               `xml:"tagSet>item"`
 }
 
+// DisableAllowedImagesSettingsRequest is the structure of that name in the model.
+type DisableAllowedImagesSettingsRequest struct {
+	DryRun *bool
+}
+
+// DisableAllowedImagesSettingsResult is the structure of that name in the model.
+type DisableAllowedImagesSettingsResult struct {
+	AllowedImagesSettingsState *string `xml:"allowedImagesSettingsState"`
+}
+
 // DisableEbsEncryptionByDefaultRequest is the structure of that name in the model.
 type DisableEbsEncryptionByDefaultRequest struct {
 	DryRun *bool
@@ -2326,6 +2374,26 @@ type DisableEbsEncryptionByDefaultRequest struct {
 // DisableEbsEncryptionByDefaultResult is the structure of that name in the model.
 type DisableEbsEncryptionByDefaultResult struct {
 	EbsEncryptionByDefault *bool `xml:"ebsEncryptionByDefault"`
+}
+
+// DisableFastLaunchRequest is the structure of that name in the model.
+type DisableFastLaunchRequest struct {
+	ImageId *string
+	Force   *bool
+	DryRun  *bool
+}
+
+// DisableFastLaunchResult is the structure of that name in the model.
+type DisableFastLaunchResult struct {
+	ImageId               *string                                        `xml:"imageId"`
+	ResourceType          *string                                        `xml:"resourceType"`
+	SnapshotConfiguration *FastLaunchSnapshotConfigurationResponse       `xml:"snapshotConfiguration"`
+	LaunchTemplate        *FastLaunchLaunchTemplateSpecificationResponse `xml:"launchTemplate"`
+	MaxParallelLaunches   *int64                                         `xml:"maxParallelLaunches"`
+	OwnerId               *string                                        `xml:"ownerId"`
+	State                 *string                                        `xml:"state"`
+	StateTransitionReason *string                                        `xml:"stateTransitionReason"`
+	StateTransitionTime   *time.Time                                     `xml:"stateTransitionTime"`
 }
 
 // DisableFastSnapshotRestoreErrorItem is the structure of that name in the model.
@@ -2601,6 +2669,17 @@ type EnaSrdUdpSpecificationRequest struct {
 	EnaSrdUdpEnabled *bool
 }
 
+// EnableAllowedImagesSettingsRequest is the structure of that name in the model.
+type EnableAllowedImagesSettingsRequest struct {
+	AllowedImagesSettingsState *string
+	DryRun                     *bool
+}
+
+// EnableAllowedImagesSettingsResult is the structure of that name in the model.
+type EnableAllowedImagesSettingsResult struct {
+	AllowedImagesSettingsState *string `xml:"allowedImagesSettingsState"`
+}
+
 // EnableEbsEncryptionByDefaultRequest is the structure of that name in the model.
 type EnableEbsEncryptionByDefaultRequest struct {
 	DryRun *bool
@@ -2609,6 +2688,29 @@ type EnableEbsEncryptionByDefaultRequest struct {
 // EnableEbsEncryptionByDefaultResult is the structure of that name in the model.
 type EnableEbsEncryptionByDefaultResult struct {
 	EbsEncryptionByDefault *bool `xml:"ebsEncryptionByDefault"`
+}
+
+// EnableFastLaunchRequest is the structure of that name in the model.
+type EnableFastLaunchRequest struct {
+	ImageId               *string
+	ResourceType          *string
+	SnapshotConfiguration *FastLaunchSnapshotConfigurationRequest
+	LaunchTemplate        *FastLaunchLaunchTemplateSpecificationRequest
+	MaxParallelLaunches   *int64
+	DryRun                *bool
+}
+
+// EnableFastLaunchResult is the structure of that name in the model.
+type EnableFastLaunchResult struct {
+	ImageId               *string                                        `xml:"imageId"`
+	ResourceType          *string                                        `xml:"resourceType"`
+	SnapshotConfiguration *FastLaunchSnapshotConfigurationResponse       `xml:"snapshotConfiguration"`
+	LaunchTemplate        *FastLaunchLaunchTemplateSpecificationResponse `xml:"launchTemplate"`
+	MaxParallelLaunches   *int64                                         `xml:"maxParallelLaunches"`
+	OwnerId               *string                                        `xml:"ownerId"`
+	State                 *string                                        `xml:"state"`
+	StateTransitionReason *string                                        `xml:"stateTransitionReason"`
+	StateTransitionTime   *time.Time                                     `xml:"stateTransitionTime"`
 }
 
 // EnableFastSnapshotRestoreErrorItem is the structure of that name in the model.
@@ -2836,6 +2938,30 @@ type ExportTaskS3LocationRequest struct {
 	S3Prefix *string
 }
 
+// FastLaunchLaunchTemplateSpecificationRequest is the structure of that name in the model.
+type FastLaunchLaunchTemplateSpecificationRequest struct {
+	LaunchTemplateId   *string
+	LaunchTemplateName *string
+	Version            *string
+}
+
+// FastLaunchLaunchTemplateSpecificationResponse is the structure of that name in the model.
+type FastLaunchLaunchTemplateSpecificationResponse struct {
+	LaunchTemplateId   *string `xml:"launchTemplateId"`
+	LaunchTemplateName *string `xml:"launchTemplateName"`
+	Version            *string `xml:"version"`
+}
+
+// FastLaunchSnapshotConfigurationRequest is the structure of that name in the model.
+type FastLaunchSnapshotConfigurationRequest struct {
+	TargetResourceCount *int64
+}
+
+// FastLaunchSnapshotConfigurationResponse is the structure of that name in the model.
+type FastLaunchSnapshotConfigurationResponse struct {
+	TargetResourceCount *int64 `xml:"targetResourceCount"`
+}
+
 // Filter is the structure of that name in the model.
 type Filter struct {
 	Name   *string
@@ -2909,6 +3035,18 @@ type FpgaDeviceMemoryInfo struct {
 type FpgaInfo struct {
 	Fpgas                []*FpgaDeviceInfo `xml:"fpgas>item"`
 	TotalFpgaMemoryInMiB *int64            `xml:"totalFpgaMemoryInMiB"`
+}
+
+// GetAllowedImagesSettingsRequest is the structure of that name in the model.
+type GetAllowedImagesSettingsRequest struct {
+	DryRun *bool
+}
+
+// GetAllowedImagesSettingsResult is the structure of that name in the model.
+type GetAllowedImagesSettingsResult struct {
+	State         *string           `xml:"state"`
+	ImageCriteria []*ImageCriterion `xml:"imageCriterionSet>item"`
+	ManagedBy     *string           `xml:"managedBy"`
 }
 
 // GetCapacityReservationUsageRequest is the structure of that name in the model.
@@ -3244,6 +3382,7 @@ type Image struct {
 	SourceInstanceId         *string               `xml:"sourceInstanceId"`
 	DeregistrationProtection *string               `xml:"deregistrationProtection"`
 	LastLaunchedTime         *string               `xml:"lastLaunchedTime"`
+	ImageAllowed             *bool                 `xml:"imageAllowed"`
 	SourceImageId            *string               `xml:"sourceImageId"`
 	SourceImageRegion        *string               `xml:"sourceImageRegion"`
 }
@@ -3264,6 +3403,22 @@ type ImageAttribute struct {
 	LastLaunchedTime         *AttributeValue       `xml:"lastLaunchedTime"`
 	ImdsSupport              *AttributeValue       `xml:"imdsSupport"`
 	DeregistrationProtection *AttributeValue       `xml:"deregistrationProtection"`
+}
+
+// ImageCriterion is the structure of that name in the model.
+type ImageCriterion struct {
+	ImageProviders           []string                  `xml:"imageProviderSet>item"`
+	ImageNames               []string                  `xml:"imageNameSet>item"`
+	DeprecationTimeCondition *DeprecationTimeCondition `xml:"deprecationTimeCondition"`
+	CreationDateCondition    *CreationDateCondition    `xml:"creationDateCondition"`
+}
+
+// ImageCriterionRequest is the structure of that name in the model.
+type ImageCriterionRequest struct {
+	ImageProviders           []string
+	ImageNames               []string
+	DeprecationTimeCondition *DeprecationTimeCondition
+	CreationDateCondition    *CreationDateCondition
 }
 
 // ImageDiskContainer is the structure of that name in the model.
@@ -5343,6 +5498,17 @@ type ReplaceIamInstanceProfileAssociationRequest struct {
 // ReplaceIamInstanceProfileAssociationResult is the structure of that name in the model.
 type ReplaceIamInstanceProfileAssociationResult struct {
 	IamInstanceProfileAssociation *IamInstanceProfileAssociation `xml:"iamInstanceProfileAssociation"`
+}
+
+// ReplaceImageCriteriaInAllowedImagesSettingsRequest is the structure of that name in the model.
+type ReplaceImageCriteriaInAllowedImagesSettingsRequest struct {
+	ImageCriteria []*ImageCriterionRequest
+	DryRun        *bool
+}
+
+// ReplaceImageCriteriaInAllowedImagesSettingsResult is the structure of that name in the model.
+type ReplaceImageCriteriaInAllowedImagesSettingsResult struct {
+	ReturnValue *bool `xml:"return"`
 }
 
 // ReplaceNetworkAclAssociationRequest is the structure of that name in the model.

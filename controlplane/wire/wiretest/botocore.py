@@ -58,6 +58,8 @@ if published["metadata"]["protocol"] == "ec2":
             published["shapes"][name] = later
             continue
         published["shapes"].setdefault(name, {"type": "structure", "members": {}})["members"].update(later)
+        if name.endswith("Result") and name[:-6] + "Request" in published["shapes"]:
+            published["operations"].setdefault(name[:-6], {"name": name[:-6], "http": {"method": "POST", "requestUri": "/"}, "input": {"shape": name[:-6] + "Request"}})
         if name.endswith("Result") and name[:-6] in published["operations"]:
             published["operations"][name[:-6]].setdefault("output", {"shape": name})
 published["metadata"].update(json.loads(sys.argv[4]))

@@ -11,8 +11,8 @@ import (
 // A device adds its part to a domain. There is one small file a device.
 type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
-// devices are all that a guest has, in the order of their PCI slots.
-var devices = []device{smbios, loader, cpu, disks, nics, ports, console, display, rng, balloon, panics, tpm}
+// devices are all that a guest has, in the order of their PCI slots. Ports come last: they count the others.
+var devices = []device{smbios, loader, cpu, disks, nics, console, display, rng, balloon, panics, tpm, guestAgent, ports}
 
 // DomainXML returns the definition of a guest. Nothing in it is left for libvirt or
 // QEMU to find out by looking into a file that a guest has written.

@@ -71,8 +71,9 @@ type Driver struct {
 	stop context.CancelFunc
 	done chan struct{}
 
-	lanes  lanes
-	groups groups
+	lanes    lanes
+	groups   groups
+	freezing sync.Map // instances whose file systems this process is freezing or thawing now
 
 	mu      sync.Mutex
 	subs    map[chan hypervisor.Event]struct{}
@@ -145,6 +146,14 @@ func (d *Driver) Close() {
 
 // Start implements hypervisor.Hypervisor.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
+	return d.start(ctx, spec, func() (string, error) {
+		spec.VNC = spec.VNC && d.vnc(ctx, spec.Accel)
+		return DomainXML(d.opt.Prefix, spec)
+	})
+}
+
+// start defines a domain and starts it paused, unless the guest is there.
+func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition func() (string, error)) error {
 	fail := func(err error) error { return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err) }
 	_, g, err := d.find(ctx, spec.Instance)
 	switch {
@@ -156,10 +165,7 @@ func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
 	case g.State != hypervisor.Ended:
 		return nil
 	}
-	if spec.VNC && !d.vnc(ctx, spec.Accel) {
-		spec.VNC = false
-	}
-	xml, err := DomainXML(d.opt.Prefix, spec)
+	xml, err := definition()
 	if err != nil {
 		return fail(err)
 	}
@@ -203,13 +209,14 @@ func (d *Driver) vnc(ctx context.Context, a hypervisor.Accel) bool {
 // Observe implements hypervisor.Hypervisor.
 func (d *Driver) Observe(ctx context.Context, instance string) ([]hypervisor.Guest, error) {
 	if instance != "" {
-		_, g, err := d.find(ctx, instance)
+		dom, g, err := d.find(ctx, instance)
 		if errors.Is(err, hypervisor.ErrNoGuest) {
 			return nil, nil
 		}
 		if err != nil {
 			return nil, fmt.Errorf("observe %s: %w", instance, err)
 		}
+		d.thawLeft(ctx, dom, g)
 		return []hypervisor.Guest{g}, nil
 	}
 	var doms []golibvirt.Domain

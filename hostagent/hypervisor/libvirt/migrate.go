@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
@@ -258,55 +257,10 @@ func rehome(prefix, definition string, spec hypervisor.Spec) (string, error) {
 	if err := theirs.Unmarshal(definition); err != nil {
 		return "", fmt.Errorf("the other host's definition: %w", err)
 	}
-	text, err := DomainXML(prefix, spec)
+	d, err := inherit(prefix, &theirs, spec)
 	if err != nil {
 		return "", err
-	}
-	var d libvirtxml.Domain
-	if err := d.Unmarshal(text); err != nil {
-		return "", err
-	}
-	x, y := theirs.Devices, d.Devices
-	switch {
-	case theirs.UUID != d.UUID || theirs.Type != d.Type:
-		return "", fmt.Errorf("the other host offers %s of type %s, and %s of type %s is wanted", theirs.UUID, theirs.Type, d.UUID, d.Type)
-	case x == nil || theirs.OS == nil || theirs.OS.Type == nil:
-		return "", errors.New("the other host's guest has no devices")
-	case len(x.Disks) != len(y.Disks) || len(x.Interfaces) != len(y.Interfaces) || len(x.RNGs) != len(y.RNGs) || len(x.Panics) != len(y.Panics) || len(x.TPMs) != len(y.TPMs) || len(x.Graphics) > 1:
-		return "", errors.New("the other host's guest has other devices than are wanted")
-	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(&theirs) != smm(&d):
-		return "", errors.New("the other host's guest started by another kind of firmware than this host has")
-	}
-	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
-	y.Controllers, y.Videos = x.Controllers, x.Videos
-	y.Graphics = nil
-	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
-		y.Graphics = []libvirtxml.DomainGraphic{{VNC: &libvirtxml.DomainGraphicVNC{
-			Listeners: []libvirtxml.DomainGraphicListener{{Socket: &libvirtxml.DomainGraphicListenerSocket{}}},
-		}}}
-	}
-	for i := range y.Disks { // libvirt has them in the order of their names
-		at := slices.IndexFunc(x.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == y.Disks[i].Serial })
-		if at < 0 {
-			return "", fmt.Errorf("the other host's guest has no disk %s", y.Disks[i].Serial)
-		}
-		y.Disks[i].Address, y.Disks[i].Target = x.Disks[at].Address, x.Disks[at].Target
-	}
-	for i := range y.Interfaces {
-		y.Interfaces[i].Address = x.Interfaces[i].Address
-	}
-	for i := range y.RNGs {
-		y.RNGs[i].Address = x.RNGs[i].Address
-	}
-	for i := range y.Panics {
-		y.Panics[i].Address = x.Panics[i].Address
-	}
-	if x.MemBalloon != nil && y.MemBalloon != nil {
-		y.MemBalloon.Address = x.MemBalloon.Address
 	}
 	out, err := d.Marshal()
-	if err != nil {
-		return "", err
-	}
-	return out + "\n", nil
+	return out + "\n", err
 }

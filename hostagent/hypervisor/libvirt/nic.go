@@ -36,10 +36,19 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spare == 0 {
 		return
 	}
-	const others = 2 // the balloon and the generator of random numbers
-	for n := range len(spec.Disks) + len(spec.NICs) + others + spare {
+	for n := range onPorts(d.Devices) + spare {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{
 			Type: "pci", Index: new(uint(n + 1)), Model: "pcie-root-port", // 0 is the root bus
 		})
 	}
+}
+
+// onPorts counts the devices that take a PCIe root port: all of virtio. Channels share one controller. The hypervisor's
+// tests fill every spare port, so a device that is missing here fails them.
+func onPorts(d *libvirtxml.DomainDeviceList) int {
+	n := len(d.Disks) + len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
+	if d.MemBalloon != nil {
+		n++
+	}
+	return n
 }

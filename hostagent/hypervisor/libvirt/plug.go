@@ -87,7 +87,7 @@ func detach(device string) plugCall {
 }
 
 func plugNIC(have []libvirtxml.DomainInterface, nic hypervisor.NIC, want hypervisor.DeviceState) (plugCall, error) {
-	at := slices.IndexFunc(have, func(i libvirtxml.DomainInterface) bool { return i.MAC != nil && i.MAC.Address == nic.MAC })
+	at := slices.IndexFunc(have, hasMAC(nic.MAC))
 	switch {
 	case at < 0 && want == hypervisor.Gone:
 		return nil, nil

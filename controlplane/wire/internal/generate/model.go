@@ -111,7 +111,8 @@ func load(file string) (*model, error) {
 
 // addLater adds what a service got after its model was published, from a file with members by
 // structure, as a model has them. A name that is not in the model is a new structure, or another shape
-// if it says its type; one such as DeregisterImageResult is what that action now answers.
+// if it says its type; one such as DeregisterImageResult is what that action now answers. A Request and a Result
+// of an action that the model lacks are a new action.
 func (m *model) addLater(file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -135,6 +136,9 @@ func (m *model) addLater(file string) error {
 			m.Shapes[name] = &shape{Type: "structure"}
 		}
 		m.Shapes[name].Members = append(m.Shapes[name].Members, more...)
+		if action, ok := strings.CutSuffix(name, "Result"); ok && m.Operations[action] == nil && later[action+"Request"] != nil {
+			m.Operations[action] = &operation{Input: &ref{Shape: action + "Request"}}
+		}
 		if op := m.Operations[strings.TrimSuffix(name, "Result")]; op != nil && op.Output == nil {
 			op.Output = &ref{Shape: name}
 		}

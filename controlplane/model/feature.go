@@ -1,0 +1,34 @@
+package model
+
+// What hosts of newer releases can give guests. They name it in their Hello.
+const (
+	FeatureGuestAgent    = "guest-agent"
+	FeatureSavedMemory   = "saved-memory" // hibernation and fast launch
+	FeatureInstanceStore = "instance-store"
+)
+
+// InstanceStore is scratch space on the host's own disk. It lasts over a reboot, and is empty after each start.
+type InstanceStore struct {
+	Disks  int `json:"disks"`
+	SizeGB int `json:"size_gb"` // of each; 10^9 bytes, as EC2 counts them
+}
+
+// TotalGB is the size of all disks together.
+func (s InstanceStore) TotalGB() int { return s.Disks * s.SizeGB }
+
+// MiB is how much of a host's disk the store can take.
+func (s InstanceStore) MiB() int { return s.TotalGB() * 1e9 >> 20 }
+
+// Needs returns the features that a host must have to run the instance.
+func (i *Instance) Needs() (features []string) {
+	if i.Hibernation {
+		features = append(features, FeatureSavedMemory)
+	}
+	if i.Store.Disks > 0 {
+		features = append(features, FeatureInstanceStore)
+	}
+	return features
+}
+
+// Hibernated reports whether the instance is stopped, or stopping, with its memory kept.
+func (i *Instance) Hibernated() bool { return i.Memory != "" && i.Effective() == WantStopped }

@@ -1,0 +1,85 @@
+package agent
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// memories are files of this host's image store, encrypted as their root volumes are.
+type memories struct {
+	a     *Agent
+	saver hypervisor.Saver
+}
+
+// Save implements boot.Memories. A snapshot that is being made ends first.
+func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
+	passphrase, err := m.a.passphrase(ctx, m.a.set.volume(b.RootVolume))
+	if err != nil {
+		return err
+	}
+	for !m.a.snapshots.take(b.InstanceId) {
+		select {
+		case <-ctx.Done():
+			return boot.ErrNotYet
+		case <-time.After(10 * time.Millisecond):
+		}
+	}
+	defer m.a.snapshots.free(b.InstanceId, 0)
+	return m.a.cfg.Images.SaveMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(passphrase)}, func(w io.Writer) error {
+		defer failpoint.Hit("memory.written")
+		return m.saver.Save(ctx, b.InstanceId, b.Epoch, w)
+	})
+}
+
+// Has implements boot.Memories.
+func (m memories) Has(b *agentpb.Boot) (bool, error) {
+	return m.a.cfg.Images.HasMemory(b.RootVolume, b.Memory)
+}
+
+// Restore implements boot.Memories.
+func (m memories) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.Spec) error {
+	return m.a.cfg.Images.ReadMemory(imagestore.Memory{Volume: b.RootVolume, Name: b.Memory, Passphrase: string(spec.Disks[0].Passphrase)}, func(r io.Reader) error {
+		defer failpoint.Hit("memory.read")
+		return m.saver.Restore(ctx, spec, r)
+	})
+}
+
+// Forget implements boot.Memories.
+func (m memories) Forget(b *agentpb.Boot) error {
+	for _, id := range volumesOf(b) {
+		if err := m.a.cfg.Images.ForgetMemory(id); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Woke implements boot.Memories: the guest's clock has stood still. That of a template asks for the time by itself.
+func (m memories) Woke(b *agentpb.Boot) {
+	if ids.Valid(ids.Template, b.Memory) {
+		return
+	}
+	m.a.fetches.running.Go(func() {
+		ctx := m.a.fetches.ctx
+		var err error
+		for range 5 { // libvirt hears of the guest's agent a moment after the guest runs
+			if err = m.saver.SetClock(ctx, b.InstanceId, b.Epoch); err == nil {
+				return
+			}
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(time.Second):
+			}
+		}
+		m.a.cfg.Log.Info("a guest woke up, and has to set its clock by itself", "instance_id", b.InstanceId, "err", err)
+	})
+}

@@ -1,0 +1,193 @@
+package agent
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"iter"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/loop"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// What the image's agent for fast launches says on the serial console: early in the boot, and when the guest can be saved.
+const (
+	templateBegun = "mica-fast-launch: preparing"
+	templateReady = "mica-fast-launch: ready"
+)
+
+const (
+	templateLimit = 10 * time.Minute // for a template's guest to boot
+	templatePause = time.Hour        // before one that failed is booted again
+)
+
+var errNoAgent = errors.New("the image has no agent for fast launches (mica-fast-launch.service); images of `mica image build debian` have it")
+
+// templates boots and saves the guests that fast launches continue from, one at a time. A template is a volume that no
+// instance has, with saved memory beside it. Its folder, with the console's log, is made first and removed last.
+type templates struct {
+	a      *Agent
+	dir    string
+	loop   *loop.Loop[string]
+	failed map[string]time.Time // only the loop's one worker has it
+}
+
+func newTemplates(a *Agent) *templates {
+	t := &templates{a: a, dir: filepath.Join(a.cfg.DataDir, "templates"), failed: map[string]time.Time{}}
+	t.loop = &loop.Loop[string]{
+		Name: "template", Do: t.do, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 1, Timeout: time.Hour,
+		Backoff: [2]time.Duration{5 * time.Second, 10 * time.Minute}, Log: a.cfg.Log,
+	}
+	return t
+}
+
+func (t *templates) keys() iter.Seq[string] {
+	var all []string
+	t.a.set.each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
+	here, _ := os.ReadDir(t.dir) // there is none before the first template
+	for _, e := range here {
+		all = append(all, e.Name())
+	}
+	return slices.Values(all)
+}
+
+// volume names a template's disk. Hosts that share storage each have their own: their processors may differ.
+func (t *templates) volume(id string) string {
+	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
+}
+
+func (t *templates) ready(id string) bool {
+	has, _ := t.a.cfg.Images.HasMemory(t.volume(id), id)
+	return has
+}
+
+// clone makes the root volume of a fast launch as a copy of its template. Without one the volume is made as any other.
+func (t *templates) clone(want *agentpb.Volume) {
+	b := t.a.set.boot(want.InstanceId)
+	if b.GetRootVolume() != want.Id || want.Exists || want.Coming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory) {
+		return
+	}
+	if err := t.a.cfg.Images.Clone(t.volume(b.Memory), want.Id); err != nil {
+		t.a.cfg.Log.Warn("a guest is not launched fast", "instance_id", b.InstanceId, "err", err)
+	}
+}
+
+func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
+	want, status := t.a.set.item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
+	switch {
+	case want == nil:
+		delete(t.failed, id)
+		t.a.reports.template(id, nil)
+		return 0, t.remove(ctx, id)
+	case t.a.exec.Memories == nil: // simulated guests start at once anyway
+	case time.Since(t.failed[id]) < templatePause:
+		return 0, nil
+	case !t.ready(id):
+		failure, err := t.make(ctx, want)
+		if failure != nil || err != nil {
+			if err := errors.Join(err, t.remove(context.WithoutCancel(ctx), id)); err != nil {
+				return 0, fmt.Errorf("template %s: %w", id, err)
+			}
+			t.failed[id], status.Failure = time.Now(), failure.Error()
+		}
+	}
+	if err := t.endGuest(ctx, id); err != nil {
+		return 0, err
+	}
+	t.a.reports.template(id, status)
+	return 0, nil
+}
+
+// make boots and saves a template. A failure is the image's, and for its user; an error is this host's.
+func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, err error) {
+	id, cfg, port := want.Id, &t.a.cfg, localVolumes{t.a}
+	b, root := proto.CloneOf(want.Guest), proto.CloneOf(want.Root)
+	root.Id = t.volume(id)
+	b.InstanceId, b.Epoch, b.RootVolume, b.Memory = id, 1, root.Id, id
+	if err := t.remove(ctx, id); err != nil { // of a process that died
+		return nil, err
+	}
+	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.origin(ctx, root)); err != nil {
+		return nil, err
+	}
+	disk, err := port.disk(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	disk.Serial = boot.Serial(root.Id)
+	spec := hypervisor.Spec{
+		Instance: id, Epoch: 1, Template: true, VCPUs: int(b.Vcpus), MemoryMiB: b.MemoryMib, Accel: cfg.Accel, VNC: true, GuestAgent: true,
+		Disks: []hypervisor.Disk{disk}, MaxDisks: boot.MaxDisks, MaxNICs: int(b.MaxInterfaces),
+		ConsoleSocket: t.a.exec.ConsoleSocket(id), ConsoleLog: filepath.Join(t.dir, id, "console.log"),
+	}
+	if spec.UEFI, err = port.UEFI(ctx, b); err != nil {
+		return nil, err
+	}
+	if err := cfg.Hypervisor.Start(ctx, spec); err != nil {
+		return nil, err
+	}
+	if err := cfg.Hypervisor.Signal(ctx, id, 1, hypervisor.Resume); err != nil {
+		return nil, err
+	}
+	for began := time.Now(); ; {
+		said, _ := os.ReadFile(spec.ConsoleLog)
+		if ready, failure := booted(said, time.Since(began)); ready {
+			return nil, t.a.exec.Memories.Save(ctx, b)
+		} else if failure != nil {
+			return failure, nil
+		}
+		if t.a.set.item("template/"+id) == nil {
+			return errors.New("fast launch was disabled"), nil
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(250 * time.Millisecond):
+		}
+	}
+}
+
+// booted reads from a template's console whether its guest can be saved, or never will.
+func booted(said []byte, after time.Duration) (ready bool, failure error) {
+	has := func(words string) bool { return bytes.Contains(said, []byte(words)) }
+	switch {
+	case has(templateReady):
+		return true, nil
+	case !has(templateBegun) && (has(" login: ") || has("built-in shell") || after > templateLimit):
+		return false, errNoAgent
+	case after > templateLimit:
+		return false, fmt.Errorf("the guest did not finish booting within %v; it has no network then: does a service wait for one?", templateLimit)
+	}
+	return false, nil
+}
+
+func (t *templates) endGuest(ctx context.Context, id string) error {
+	for _, s := range []hypervisor.Signal{hypervisor.Destroy, hypervisor.Forget} {
+		if err := t.a.cfg.Hypervisor.Signal(ctx, id, 1, s); err != nil && !errors.Is(err, hypervisor.ErrNoGuest) {
+			return err
+		}
+	}
+	return os.RemoveAll(t.a.exec.ConsoleSocket(id))
+}
+
+// remove deletes all of a template. Instances that were launched from it need nothing of it.
+func (t *templates) remove(ctx context.Context, id string) error {
+	if err := t.endGuest(ctx, id); err != nil {
+		return err
+	}
+	if err := t.a.deleteVolume(t.volume(id)); err != nil {
+		return err
+	}
+	return os.RemoveAll(filepath.Join(t.dir, id))
+}

@@ -1,0 +1,115 @@
+package libvirt
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/failpoint"
+	"libvirt.org/go/libvirtxml"
+)
+
+// agentLimit is how long qemu-guest-agent may take for an answer. It is the guest's program, and libvirt alone would wait for ever.
+const agentLimit = 20 * time.Second
+
+// guestAgent adds the channel that qemu-guest-agent looks for. libvirt names and guards its socket.
+func guestAgent(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if spec.GuestAgent {
+		d.Devices.Channels = []libvirtxml.DomainChannel{{
+			Source: &libvirtxml.DomainChardevSource{UNIX: &libvirtxml.DomainChardevSourceUNIX{Mode: "bind"}},
+			Target: &libvirtxml.DomainChannelTarget{VirtIO: &libvirtxml.DomainChannelTargetVirtIO{Name: "org.qemu.guest_agent.0"}},
+		}}
+	}
+}
+
+// askAgent makes a call that the guest's agent answers.
+func (d *Driver) askAgent(ctx context.Context, instance string, dom golibvirt.Domain, call func(*golibvirt.Libvirt) error) error {
+	return d.reach(ctx, instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) error {
+		if _, err := l.DomainAgentSetResponseTimeout(dom, int32(agentLimit.Seconds()), 0); err != nil {
+			return err
+		}
+		return call(l)
+	})
+}
+
+// hasAgent reports whether a guest runs, with a program that listens on the agent's channel.
+func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Domain) bool {
+	if g, err := d.look(ctx, dom, instance); err != nil || g.State != hypervisor.Running {
+		return false
+	}
+	have, err := d.devicesOf(ctx, dom)
+	return err == nil && slices.ContainsFunc(have.Channels, func(c libvirtxml.DomainChannel) bool {
+		return c.Target != nil && c.Target.VirtIO != nil && c.Target.VirtIO.State == "connected"
+	})
+}
+
+// frozenMark is a folder that exists while a guest's file systems may be frozen, for the process after this one.
+func frozenMark(dom golibvirt.Domain) string { return migrateDir + "/frozen." + dom.Name }
+
+// freeze has a guest's agent flush its file systems and hold back writes until thaw is called. Where that fails, or there
+// is no agent, the disks are as after a power cut.
+func (d *Driver) freeze(ctx context.Context, instance string, dom golibvirt.Domain) (thaw func()) {
+	if !d.hasAgent(ctx, instance, dom) {
+		return func() {}
+	}
+	if _, thawing := d.freezing.LoadOrStore(instance, true); thawing {
+		return func() {}
+	}
+	err := os.MkdirAll(frozenMark(dom), 0o700)
+	if err == nil {
+		err = d.askAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
+			_, err := l.DomainFsfreeze(dom, nil, 0)
+			return err
+		})
+	}
+	if err != nil {
+		d.opt.Log.Warn("a snapshot is made without freezing the guest's file systems", "instance_id", instance, "err", err)
+	}
+	failpoint.Hit("snapshot.frozen")
+	return func() { d.thaw(ctx, instance, dom) }
+}
+
+// thaw lets a guest write again. The caller has put the instance into d.freezing.
+func (d *Driver) thaw(ctx context.Context, instance string, dom golibvirt.Domain) {
+	defer d.freezing.Delete(instance)
+	err := d.askAgent(context.WithoutCancel(ctx), instance, dom, func(l *golibvirt.Libvirt) error {
+		_, err := l.DomainFsthaw(dom, nil, 0)
+		return err
+	})
+	if err != nil {
+		d.opt.Log.Warn("a guest's file systems may still be frozen: thawing is tried again", "instance_id", instance, "err", err)
+		return
+	}
+	_ = os.Remove(frozenMark(dom))
+}
+
+// thawLeft thaws a guest that was left frozen by a process that died, or by an agent that answered late.
+func (d *Driver) thawLeft(ctx context.Context, dom golibvirt.Domain, g hypervisor.Guest) {
+	if _, err := os.Lstat(frozenMark(dom)); err != nil {
+		return
+	}
+	if g.State == hypervisor.Ended {
+		_ = os.Remove(frozenMark(dom))
+	} else if _, busy := d.freezing.LoadOrStore(g.Instance, true); !busy {
+		go d.thaw(ctx, g.Instance, dom)
+	}
+}
+
+// SetClock implements hypervisor.Saver.
+func (d *Driver) SetClock(ctx context.Context, instance string, epoch int64) error {
+	dom, _, err := d.devicesNow(ctx, instance, epoch)
+	if err == nil {
+		err = d.askAgent(ctx, instance, dom, func(l *golibvirt.Libvirt) error {
+			now := time.Now()
+			return l.DomainSetTime(dom, now.Unix(), uint32(now.Nanosecond()), 0)
+		})
+	}
+	if err != nil {
+		return fmt.Errorf("set the clock of %s/%d: %w", instance, epoch, err)
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package libvirt
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"libvirt.org/go/libvirtxml"
+)
+
+// inherit returns the definition of spec with what a guest that has run under another definition has seen of its machine.
+func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
+	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
+	text, err := DomainXML(prefix, spec)
+	if err != nil {
+		return nil, err
+	}
+	var d libvirtxml.Domain
+	if err := d.Unmarshal(text); err != nil {
+		return nil, err
+	}
+	x, y := theirs.Devices, d.Devices
+	switch {
+	case theirs.UUID != d.UUID || theirs.Type != d.Type:
+		return nil, fmt.Errorf("the guest is %s of type %s, and %s of type %s is wanted", theirs.UUID, theirs.Type, d.UUID, d.Type)
+	case x == nil || theirs.OS == nil || theirs.OS.Type == nil:
+		return nil, errors.New("the guest has no devices")
+	case len(x.Disks) != len(y.Disks) || len(x.Interfaces) != len(y.Interfaces) || len(x.RNGs) != len(y.RNGs) || len(x.Panics) != len(y.Panics) || len(x.TPMs) != len(y.TPMs) || len(x.Graphics) > 1:
+		return nil, errors.New("the guest has other devices than are wanted")
+	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(theirs) != smm(&d):
+		return nil, errors.New("the guest started by another kind of firmware than this host has")
+	}
+	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
+	y.Controllers, y.Videos = x.Controllers, x.Videos
+	y.Graphics = nil
+	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
+		y.Graphics = []libvirtxml.DomainGraphic{{VNC: &libvirtxml.DomainGraphicVNC{
+			Listeners: []libvirtxml.DomainGraphicListener{{Socket: &libvirtxml.DomainGraphicListenerSocket{}}},
+		}}}
+	}
+	for i := range y.Disks { // libvirt has them in the order of their names
+		at := slices.IndexFunc(x.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == y.Disks[i].Serial })
+		if at < 0 {
+			return nil, fmt.Errorf("the guest has no disk %s", y.Disks[i].Serial)
+		}
+		y.Disks[i].Address, y.Disks[i].Target = x.Disks[at].Address, x.Disks[at].Target
+	}
+	for i := range y.Interfaces {
+		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address)) // libvirt has them in the order in which they came
+		if at < 0 {
+			return nil, fmt.Errorf("the guest has no interface %s", y.Interfaces[i].MAC.Address)
+		}
+		y.Interfaces[i].Address = x.Interfaces[at].Address
+	}
+	for i := range y.RNGs {
+		y.RNGs[i].Address = x.RNGs[i].Address
+	}
+	for i := range y.Panics {
+		y.Panics[i].Address = x.Panics[i].Address
+	}
+	if x.MemBalloon != nil && y.MemBalloon != nil {
+		y.MemBalloon.Address = x.MemBalloon.Address
+	}
+	return &d, nil
+}
+
+func hasMAC(mac string) func(libvirtxml.DomainInterface) bool {
+	return func(i libvirtxml.DomainInterface) bool { return i.MAC != nil && i.MAC.Address == mac }
+}

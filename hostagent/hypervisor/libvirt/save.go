@@ -1,0 +1,232 @@
+package libvirt
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"libvirt.org/go/libvirtxml"
+)
+
+// A saved guest is its definition, a zero byte, and QEMU's migration stream. libvirt's own save and restore do not fit:
+// they write memory to a file unencrypted, and restore only the domain that was saved. So QEMU is told directly to migrate
+// to a socket of ours, and from one.
+
+var _ hypervisor.Saver = (*Driver)(nil)
+
+// Save implements hypervisor.Saver.
+func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
+	if err := d.save(ctx, instance, epoch, to); err != nil {
+		return fmt.Errorf("save %s/%d: %w", instance, epoch, err)
+	}
+	return nil
+}
+
+func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
+	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	if err != nil {
+		return err
+	}
+	if running, err := d.backup(ctx, dom); err != nil {
+		return err
+	} else if running != nil {
+		return errors.New("a backup of its disks is under way")
+	}
+	socket, err := d.memorySocket(ctx, instance)
+	if err != nil {
+		return err
+	}
+	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket})
+	if err != nil {
+		return err
+	}
+	defer listener.Close()
+	if err := os.Chmod(socket, 0o666); err != nil { // the folder is closed to all but QEMU
+		return err
+	}
+	var definition string
+	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
+		if err := quiesce(l, dom, have.Disks); err != nil {
+			return err
+		}
+		if definition, err = l.DomainGetXMLDesc(dom, golibvirt.DomainXMLMigratable); err != nil {
+			return err
+		}
+		q := qmp{l, dom}
+		if err := errors.Join(q.oneWay(), q.do("migrate-set-parameters", map[string]any{"max-bandwidth": 1 << 40}, nil)); err != nil {
+			return err
+		}
+		return q.do("migrate", map[string]any{"uri": "unix:" + socket}, nil)
+	})
+	if err != nil {
+		return err
+	}
+	_ = listener.SetDeadline(time.Now().Add(d.opt.CallLimit))
+	conn, err := listener.Accept()
+	if err != nil {
+		return err
+	}
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	_, err = io.Copy(to, io.MultiReader(strings.NewReader(definition+"\x00"), conn))
+	_ = conn.Close()
+	return errors.Join(err, d.migrated(ctx, instance, dom)) // after an error too: until then QEMU cannot be resumed
+}
+
+// quiesce pauses a guest and ends what else writes to its disks.
+func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxml.DomainDisk) error {
+	var state struct{ Status string }
+	if err := (qmp{l, dom}).do("query-status", map[string]any{}, &state); err != nil {
+		return err
+	}
+	if state.Status == "postmigrate" { // a process that saved it has died; QEMU sends a guest again only after it has run
+		if err := l.DomainResume(dom); err != nil {
+			return err
+		}
+	}
+	for _, disk := range disks {
+		if err := release(l, dom, disk.Target.Dev); err != nil {
+			return err
+		}
+	}
+	return l.DomainSuspend(dom)
+}
+
+// oneWay turns off what a move between hosts may have left on, and what would have QEMU wait for the other side.
+func (q qmp) oneWay() error {
+	var off []any
+	for _, name := range []string{"return-path", "pause-before-switchover", "dirty-bitmaps"} {
+		off = append(off, map[string]any{"capability": name, "state": false})
+	}
+	return q.do("migrate-set-capabilities", map[string]any{"capabilities": off}, nil)
+}
+
+func (d *Driver) memorySocket(ctx context.Context, instance string) (string, error) {
+	path, err := d.DiskSocket(ctx, instance, "memory")
+	if err != nil {
+		return "", err
+	}
+	return path, os.RemoveAll(path)
+}
+
+// migrated waits until QEMU has sent or received all of a guest.
+func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Domain) error {
+	ctx, cancel := context.WithTimeout(ctx, d.opt.StartLimit)
+	defer cancel()
+	for {
+		var m struct {
+			Status string
+			Error  string `json:"error-desc"`
+		}
+		err := d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+			return qmp{l, dom}.do("query-migrate", map[string]any{}, &m)
+		})
+		switch {
+		case err != nil || m.Status == "completed":
+			return err
+		case m.Status == "failed" || m.Status == "cancelled":
+			return fmt.Errorf("QEMU's transfer %s: %s", m.Status, m.Error)
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(5 * time.Millisecond):
+		}
+	}
+}
+
+// Restore implements hypervisor.Saver.
+func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Reader) error {
+	fail := func(err error) error { return fmt.Errorf("restore %s/%d: %w", spec.Instance, spec.Epoch, err) }
+	in := bufio.NewReaderSize(from, 1<<20)
+	saved, err := in.ReadSlice(0)
+	if err != nil {
+		return fail(err)
+	}
+	def, later, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
+	if err != nil {
+		return fail(err)
+	}
+	if err := d.start(ctx, spec, def.Marshal); err != nil {
+		return err
+	}
+	if err := d.load(ctx, spec.Instance, in); err != nil {
+		return fail(err)
+	}
+	for _, dev := range later {
+		if err := d.Plug(ctx, spec.Instance, spec.Epoch, dev, hypervisor.Up); err != nil {
+			return fail(err)
+		}
+	}
+	return nil
+}
+
+// restored returns the definition of a guest that waits for saved memory, and the devices that the saved guest lacked.
+func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
+	var was libvirtxml.Domain
+	if err := was.Unmarshal(saved); err != nil {
+		return nil, nil, err
+	}
+	if was.Devices == nil || len(was.Devices.Disks) == 0 {
+		return nil, nil, errors.New("the saved guest has no disk")
+	}
+	was.UUID, was.Devices.Disks[0].Serial = hypervisor.UUID(spec.Instance), spec.Disks[0].Serial // a template's are others
+	disks, nics := spec.Disks, spec.NICs
+	spec.Disks, spec.NICs = nil, nil
+	for _, n := range nics {
+		if slices.ContainsFunc(was.Devices.Interfaces, hasMAC(n.MAC)) {
+			spec.NICs = append(spec.NICs, n)
+		} else {
+			later = append(later, n)
+		}
+	}
+	for _, disk := range disks {
+		if slices.ContainsFunc(was.Devices.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial }) {
+			spec.Disks = append(spec.Disks, disk)
+		} else {
+			later = append(later, disk)
+		}
+	}
+	if def, err = inherit(prefix, &was, spec); err != nil {
+		return nil, nil, err
+	}
+	def.QEMUCommandline = &libvirtxml.DomainQEMUCommandline{Args: []libvirtxml.DomainQEMUCommandlineArg{{Value: "-incoming"}, {Value: "defer"}}}
+	return def, later, nil
+}
+
+// load gives a QEMU that waits for it a guest's memory.
+func (d *Driver) load(ctx context.Context, instance string, from io.Reader) error {
+	dom, _, err := d.find(ctx, instance)
+	if err != nil {
+		return err
+	}
+	socket, err := d.memorySocket(ctx, instance)
+	if err != nil {
+		return err
+	}
+	defer os.Remove(socket)
+	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+		return qmp{l, dom}.do("migrate-incoming", map[string]any{"uri": "unix:" + socket}, nil)
+	})
+	if err != nil {
+		return err
+	}
+	conn, err := net.Dial("unix", socket)
+	if err != nil {
+		return err
+	}
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	_, err = io.Copy(conn, from)
+	if _ = conn.Close(); err != nil {
+		return err
+	}
+	return d.migrated(ctx, instance, dom)
+}
