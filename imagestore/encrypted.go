@@ -23,6 +23,9 @@ func (s *Store) Encrypted(passphrase string) *Encrypted { return &Encrypted{s, p
 // secret names the passphrase to QEMU's programs. They read it from a pipe: it is in no file and no argument.
 const secret = "secret,id=volume,file=/proc/self/fd/3"
 
+// luksOptions are those of a new volume. The passphrase is random: to make it slow to guess would only make each start slow.
+const luksOptions = "encrypt.format=luks,encrypt.key-secret=volume,encrypt.iter-time=10"
+
 // Pipe gives a program a passphrase as its file descriptor 3.
 func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
 	r, w, err := os.Pipe()
@@ -40,7 +43,7 @@ func Pipe(c *exec.Cmd, passphrase string) (done func(), err error) {
 
 // Opts describes an encrypted file to QEMU's programs, with Pipe's passphrase.
 func Opts(path string) (object, image string) {
-	return secret, "driver=qcow2,file.driver=file,file.filename=" + strings.ReplaceAll(path, ",", ",,") + ",encrypt.key-secret=volume"
+	return Location{Path: path}.EncryptedOpts()
 }
 
 func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
@@ -126,8 +129,7 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 		return "", full(e.volumeDir(), err)
 	}
 	defer discard(tmp)
-	// The passphrase is random: to make it slow to guess would only make each start slow.
-	args := []string{"create", "-q", "-f", "qcow2", "--object", secret, "-o", "encrypt.format=luks,encrypt.key-secret=volume,encrypt.iter-time=10"}
+	args := []string{"create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions}
 	if image.Path != "" {
 		args = append(args, "-b", image.Path, "-F", "qcow2")
 	}

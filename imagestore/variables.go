@@ -44,7 +44,7 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 		return "", err
 	}
 	defer s.lockVolume(volume)()
-	if _, err := s.readVolume(volume); err != nil {
+	if _, err := s.readVolume(volume); err != nil && !s.InCeph(volume) {
 		return "", err
 	}
 	path = beside(path, variablesExtension)

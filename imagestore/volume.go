@@ -22,8 +22,8 @@ const volumeClusterBits = 16
 
 // VolumeInfo describes a volume.
 type VolumeInfo struct {
-	ID          string // vol-...
-	Path        string // absolute; qcow2
+	ID string // vol-...
+	Location
 	Image       string // digest of the image that it overlays; empty: none
 	Source      string // URL of the server that has what the file may still lack; empty: it has all
 	Loose       bool   // the file does not say so: all of it was brought over, and may not be durable yet
@@ -232,7 +232,7 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	if err != nil {
 		return VolumeInfo{}, err
 	}
-	info := VolumeInfo{ID: id, Path: path, VirtualSize: int64(h.size), Allocated: stat.Sys().(*syscall.Stat_t).Blocks * 512}
+	info := VolumeInfo{ID: id, Location: Location{Path: path}, VirtualSize: int64(h.size), Allocated: stat.Sys().(*syscall.Stat_t).Blocks * 512}
 	// The guest writes inside the virtual disk, never the header: what it names is what we wrote.
 	if strings.HasPrefix(h.backingFile, "nbd+unix:") {
 		info.Source = h.backingFile

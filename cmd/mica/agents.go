@@ -183,6 +183,9 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 		base.Guardian = guardianFolder(cfg.RunDir)
 		base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
 	}
+	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
+		return nil, fmt.Errorf("ceph-pool: %w", err)
+	}
 	driver := newDriver(cfg, log)
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce

@@ -92,6 +92,9 @@ type config struct {
 	StorageDir    string        `koanf:"storage-dir"`
 	StorageName   string        `koanf:"storage-name"`
 	Snapshots     string        `koanf:"snapshots"`
+	CephPool      string        `koanf:"ceph-pool"`
+	CephUser      string        `koanf:"ceph-user"`
+	CephConfig    string        `koanf:"ceph-config"`
 	VolumesAtOnce bool          `koanf:"volumes-at-once"`
 	HostLease     time.Duration `koanf:"host-lease"`
 	ClockOffset   time.Duration `koanf:"clock-offset"`
@@ -228,6 +231,9 @@ func hostFlags(c *cobra.Command) {
 	f.Bool("end-revoked-connections", false, "end open connections at once when no security group rule allows them any more; EC2 lets those that it tracks go on")
 	f.String("storage-dir", "", "where images and volumes are kept (default: the data directory)")
 	f.String("storage-name", "", "`name` of a storage that other hosts have too, at the same path: instances are then recovered when a host is lost, and mica guardian must run")
+	f.String("ceph-pool", "", "keep new volumes as RBD images in this `pool` of Ceph; needs storage-name")
+	f.String("ceph-user", "mica", "Ceph's `user` for that pool, without \"client.\"")
+	f.String("ceph-config", "/etc/ceph/ceph.conf", "`file` that says where Ceph's monitors and the user's keyring are")
 	f.String("snapshots", "", "where snapshots are kept, the same for all hosts: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (default: snapshots in the data directory, for this host alone)")
 	f.Bool("volumes-at-once", false, "use volumes of snapshots before all of the snapshot is on this host; being tried, not for data that you need")
 	f.Int("sim-hosts", 1, "number of simulated hosts, spread over the zones")
@@ -496,6 +502,9 @@ func (c *config) checkValues() error {
 	}
 	if c.StorageName != "" && c.StorageDir == c.DataDir {
 		return errors.New("storage-name: what hosts share needs a storage-dir of its own")
+	}
+	if c.CephPool != "" && c.StorageName == "" {
+		return errors.New("ceph-pool: it needs storage-name and storage-dir, the same on all hosts that share the pool")
 	}
 	c.RunDir, err = filepath.Abs(c.RunDir)
 	return err

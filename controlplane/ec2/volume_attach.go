@@ -124,7 +124,7 @@ func (a *API) startsWith(i *instanceRow, v *model.Volume) error {
 
 // farVolume is the error for a volume whose file cannot be brought to the instance's host.
 func farVolume(v *model.Volume, i *instanceRow) error {
-	return apierr.New("UnsupportedOperation", "The content of volume '%s' is on another host than instance '%s', and one of the two hosts is down, is to be upgraded, or has no way to others. Attach it to an instance that is on its host.", v.ID, i.ID)
+	return apierr.New("UnsupportedOperation", "The content of volume '%s' is on another host than instance '%s', and one of the two hosts is down, is to be upgraded, keeps its volumes in Ceph, or has no way to others. Attach it to an instance that is on its host.", v.ID, i.ID)
 }
 
 func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.VolumeAttachment, error) {

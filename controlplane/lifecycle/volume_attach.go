@@ -129,7 +129,11 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	return from != nil && to != nil && from.Up && from.Migration != "" && from.Disks > 0 && to.Disks > 0
+	return from != nil && to != nil && from.Up && from.Migration != "" && copiesVolumes(from) && copiesVolumes(to)
+}
+
+func copiesVolumes(h *model.Host) bool {
+	return h.Disks > 0 && !slices.Contains(h.Features, model.FeatureCeph)
 }
 
 func sameStorage(r store.Reader, one, other string) bool {

@@ -62,7 +62,7 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 		return nil, err
 	}
 	defer func() { _ = s.a.cfg.Images.DeleteVolume(scratch) }()
-	if err := s.restore(ctx, &agentpb.Volume{Id: scratch, Snapshot: v.Snapshot, SnapshotKey: v.Key, SizeGib: int32(v.SizeGib)}); err != nil {
+	if err := s.restore(ctx, &agentpb.Volume{Id: scratch, Snapshot: v.Snapshot, SnapshotKey: v.Key, SizeGib: int32(v.SizeGib)}, s.a.cfg.Images.Files()); err != nil {
 		return nil, err
 	}
 	file, err := s.a.cfg.Images.Volume(scratch)

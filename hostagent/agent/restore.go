@@ -21,17 +21,19 @@ func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) erro
 	if s.a.loading.takes(want) {
 		return s.a.loading.make(ctx, want)
 	}
-	if _, err := s.a.cfg.Images.Volume(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
+	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
 	if want.Exists {
 		return noFile(want.Id)
 	}
-	return s.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return s.unusable(want, s.restore(ctx, want)) })
+	return s.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error {
+		return s.unusable(want, s.restore(ctx, want, s.a.cfg.Images.Driver(want.Id)))
+	})
 }
 
 // restore fills a volume's file by way of a socket, as QEMU's own program writes it.
-func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume) error {
+func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
 	r, err := s.maker.Place.Repository(ctx)
 	if err != nil {
 		return err
@@ -61,22 +63,12 @@ func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume) error {
 	serving, stop := context.WithCancel(ctx)
 	server, ended := &blocks.Server{Log: s.a.cfg.Log, Open: func(context.Context, string) (blocks.Disk, error) { return disk, nil }}, make(chan error, 1)
 	go func() { ended <- server.Run(serving, l) }()
-	passphrase, err := s.a.passphrase(ctx, want)
-	if url := "nbd+unix:///" + want.Snapshot + "?socket=" + socket; err == nil && passphrase != "" {
-		err = s.a.cfg.Images.Encrypted(string(passphrase)).Fill(ctx, want.Id, url, int(want.SizeGib))
-	} else if err == nil {
-		err = s.a.cfg.Images.CreateFilled(ctx, want.Id, url, int(want.SizeGib))
+	spec, err := s.a.unlocked(ctx, want)
+	if err == nil {
+		spec.URL = "nbd+unix:///" + want.Snapshot + "?socket=" + socket
+		err = into.Create(ctx, spec)
 	}
 	stop()
 	<-ended
 	return err
-}
-
-// filled returns the file of a volume that is made of a snapshot.
-func (s *snapshots) filled(ctx context.Context, want *agentpb.Volume) (string, error) {
-	if err := s.fromSnapshot(ctx, want); err != nil {
-		return "", err
-	}
-	v, err := s.a.cfg.Images.Volume(want.Id)
-	return v.Path, err
 }

@@ -207,6 +207,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
 		Features: []string{"guest-agent", "instance-store", "saved-memory"},
 	}
+	if c.Images != nil && c.Images.HasCeph() {
+		hello.Features = append(hello.Features, "ceph")
+	}
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err
 	}

@@ -33,10 +33,10 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	defer cancel(nil)
 	var jobs []*snapshot.Job
 	for _, x := range s.together(ctx, of, g) {
-		path, err := s.file(ctx, x.VolumeId, g)
+		at, err := s.file(ctx, x.VolumeId, g)
 		if err == nil {
 			var j *snapshot.Job
-			if j, err = s.job(ctx, x, g, path, written, &again); err == nil {
+			if j, err = s.job(ctx, x, g, at, written, &again); err == nil {
 				jobs = append(jobs, j)
 				continue
 			}
@@ -148,9 +148,12 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 var errNoVolume = errors.New("the volume's file is not on this host")
 
 // file finds a volume's file. A volume that never was in a guest gets it now.
-func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (path string, err error) {
-	v, err := s.a.cfg.Images.Volume(volume)
+func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
 	want := s.a.set.volume(volume)
+	v, err := s.a.cfg.Images.Volume(volume)
+	if want != nil {
+		v, err = s.a.describe(ctx, want)
+	}
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
 			err = s.a.loading.ready(ctx, want)
@@ -159,24 +162,27 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 		}
 	}
 	if err == nil {
-		return v.Path, nil
+		return v.Location, nil
 	}
 	switch {
 	case !errors.Is(err, imagestore.ErrNotFound):
-		return "", err
+		return at, err
 	case want.GetFrom() != nil:
-		return "", boot.ErrNotYet
+		return at, boot.ErrNotYet
 	case want == nil || want.Exists || want.Deleted:
-		return "", fmt.Errorf("%w: %w", errNoVolume, err)
+		return at, fmt.Errorf("%w: %w", errNoVolume, err)
 	}
 	port := localVolumes{s.a}
 	if want.ImageDigest != "" || want.Snapshot != "" {
 		if err := port.Image(ctx, volume); err != nil {
-			return "", err
+			return at, err
 		}
 	}
-	disk, err := port.Volume(ctx, volume)
-	return disk.Path, err
+	if _, err := port.Volume(ctx, volume); err != nil {
+		return at, err
+	}
+	v, err = s.a.describe(ctx, want)
+	return v.Location, err
 }
 
 // away reports whether the repository is not in reach.
@@ -190,7 +196,7 @@ func (s *snapshots) away(ctx context.Context) bool {
 
 // job is what the maker is to know of a snapshot. The servers write down how far it is, so that is said ten times
 // at most.
-func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, path string, written bool, again *time.Duration) (*snapshot.Job, error) {
+func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
 	key, err := s.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
 		return nil, err
@@ -202,7 +208,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return &snapshot.Job{
-		Snapshot: want, LineKey: key, Passphrase: passphrase, Path: path, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
+		Snapshot: want, LineKey: key, Passphrase: passphrase, Location: at, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
 		Begun: func() {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
 			if g.Instance == "" {

@@ -91,6 +91,8 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 		t.a.reports.template(id, nil)
 		return 0, t.remove(ctx, id)
 	case t.a.exec.Memories == nil: // simulated guests start at once anyway
+	case t.a.cfg.Images.HasCeph():
+		status.Failure = "hosts that keep volumes in Ceph have no fast launch"
 	case time.Since(t.failed[id]) < templatePause:
 		return 0, nil
 	case !t.ready(id):

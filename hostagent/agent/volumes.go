@@ -28,7 +28,7 @@ func (a *Agent) volumePort() boot.Volumes {
 	return localVolumes{a}
 }
 
-// localVolumes are qcow2 files of this host's image store.
+// localVolumes are those of this host's image store: qcow2 files, or images in Ceph.
 type localVolumes struct{ a *Agent }
 
 // Image implements boot.Volumes. An image that is not here is fetched, and checked like
@@ -81,7 +81,7 @@ func (v localVolumes) fetch(ctx context.Context, digest string) error {
 
 // Volume implements boot.Volumes.
 func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
-	none, images := hypervisor.Disk{}, v.a.cfg.Images
+	none := hypervisor.Disk{}
 	want := v.a.set.volume(volume)
 	switch {
 	case want == nil:
@@ -93,8 +93,10 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 		return none, boot.ErrNotYet // the servers say when it is this host's
 	}
 	if want.Exists && !want.Coming {
-		if _, err := images.Volume(volume); errors.Is(err, imagestore.ErrNotFound) {
+		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
 			return none, noFile(volume)
+		} else if err != nil {
+			return none, err
 		}
 	}
 	if v.a.snapshots.reads(volume) {
@@ -110,21 +112,19 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 
 // disk makes a volume unless it is there, and says what a guest needs to open it.
 func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
-	none, images, volume := hypervisor.Disk{}, v.a.cfg.Images, want.Id
-	disk := hypervisor.Disk{Format: "qcow2"}
-	var err error
-	if disk.Passphrase, err = v.a.passphrase(ctx, want); err != nil {
+	none := hypervisor.Disk{}
+	spec, err := v.a.unlocked(ctx, want)
+	if err != nil {
 		return none, err
 	}
+	driver := v.a.cfg.Images.Driver(want.Id)
 	switch {
 	case want.Snapshot != "" && !want.Coming: // else the guest brings it along
-		disk.Path, err = v.a.snapshots.filled(ctx, want)
-	case want.Encrypted:
-		disk.Path, err = images.Encrypted(string(disk.Passphrase)).Create(ctx, volume, want.ImageDigest, int(want.SizeGib))
-	case want.ImageDigest == "":
-		disk.Path, err = images.CreateEmpty(ctx, volume, int(want.SizeGib))
+		err = v.a.snapshots.fromSnapshot(ctx, want)
+	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
+		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
 	default:
-		disk.Path, err = images.CreateRoot(ctx, volume, want.ImageDigest, int(want.SizeGib))
+		err = driver.Create(ctx, spec)
 	}
 	if errors.Is(err, imagestore.ErrNoSpace) {
 		return none, &boot.Failure{Code: "Server.InsufficientVolumeCapacity", Message: fmt.Sprintf("the host's disk is full: %v", err)}
@@ -132,21 +132,46 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	if err != nil {
 		return none, err
 	}
-	if err := v.a.growFile(ctx, want, disk.Passphrase); err != nil {
+	if err := driver.Grow(ctx, spec); err != nil {
 		return none, err
 	}
-	if want.ImageDigest != "" {
-		image, err := images.Get(want.ImageDigest)
-		if err != nil {
-			return none, err
-		}
-		disk.Backing = &hypervisor.Disk{Path: image.Path, Format: "qcow2"}
-	} else if want.Snapshot != "" && v.a.loading.can() {
-		if disk.Backing, err = v.a.loading.backing(ctx, want); err != nil {
-			return none, err
-		}
+	have, err := driver.Describe(ctx, spec)
+	if err != nil {
+		return none, err
 	}
-	return disk, nil
+	disk := hypervisor.Disk{Path: have.Path, Format: string(have.Format()), Passphrase: hypervisor.Passphrase(spec.Passphrase)}
+	switch {
+	case have.Ceph != nil:
+		key, err := have.Ceph.Key(ctx)
+		disk.Ceph = &hypervisor.Ceph{Config: have.Ceph.Config, User: have.Ceph.User, Key: hypervisor.Passphrase(key)}
+		return disk, err
+	case want.ImageDigest != "":
+		image, err := v.a.cfg.Images.Get(want.ImageDigest)
+		disk.Backing = &hypervisor.Disk{Path: image.Path, Format: "qcow2"}
+		return disk, err
+	case want.Snapshot != "" && v.a.loading.can():
+		disk.Backing, err = v.a.loading.backing(ctx, want)
+	}
+	return disk, err
+}
+
+func specOf(want *agentpb.Volume) imagestore.Spec {
+	return imagestore.Spec{ID: want.GetId(), SizeGiB: int(want.GetSizeGib()), Image: want.GetImageDigest(), Snapshot: want.GetSnapshot(), Encrypted: want.GetEncrypted()}
+}
+
+// unlocked is specOf with the volume's passphrase, which the servers are asked for.
+func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
+	spec := specOf(want)
+	passphrase, err := a.passphrase(ctx, want)
+	spec.Passphrase = string(passphrase)
+	return spec, err
+}
+
+// describe returns what the storage has of a volume, or imagestore.ErrNotFound.
+func (a *Agent) describe(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // a Ceph that is down does not answer
+	defer cancel()
+	return a.cfg.Images.Driver(want.GetId()).Describe(ctx, specOf(want))
 }
 
 // Shape implements boot.Volumes.
@@ -164,7 +189,7 @@ func (a *Agent) shape(volume string) hypervisor.Shape {
 func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 	s := &agentpb.VolumeStatus{Id: want.GetId(), State: agentpb.VolumeStatus_CREATED, SizeGib: want.GetSizeGib(), Impaired: impaired}
 	if a.cfg.Images != nil {
-		have, err := a.cfg.Images.Volume(want.GetId())
+		have, err := a.describe(context.Background(), want)
 		if err != nil {
 			return
 		}
@@ -301,7 +326,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return time.Second, nil // what is in it is not in the repository yet
 	}
 	failpoint.Hit("volume.before")
-	if err := a.deleteVolume(id); err != nil {
+	if err := a.destroyVolume(ctx, id); err != nil {
 		return 0, fmt.Errorf("volume %s: %w", id, err)
 	}
 	if err := a.snapshots.forgetVolume(id); err != nil {
@@ -326,7 +351,7 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	if a.cfg.Images == nil || want.Coming || want.To != "" {
 		return nil
 	}
-	have, err := a.cfg.Images.Volume(want.Id)
+	have, err := a.describe(ctx, want)
 	if errors.Is(err, imagestore.ErrNotFound) || err == nil && have.VirtualSize >= int64(want.SizeGib)<<30 {
 		return nil
 	}
@@ -336,22 +361,15 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	if guest, err := a.exec.Holder(want.Id); err != nil || guest != "" {
 		return err
 	}
-	passphrase, err := a.passphrase(ctx, want)
+	spec, err := a.unlocked(ctx, want)
 	if err == nil {
-		err = a.growFile(ctx, want, passphrase)
+		err = a.cfg.Images.Driver(want.Id).Grow(ctx, spec)
 	}
 	if err != nil {
 		return err
 	}
 	a.tellVolume(want, "")
 	return nil
-}
-
-func (a *Agent) growFile(ctx context.Context, want *agentpb.Volume, passphrase hypervisor.Passphrase) error {
-	if passphrase != "" {
-		return a.cfg.Images.Encrypted(string(passphrase)).Grow(ctx, want.Id, int(want.SizeGib))
-	}
-	return a.cfg.Images.Grow(ctx, want.Id, int(want.SizeGib))
 }
 
 // has reports whether a boot is to have a volume.
@@ -395,6 +413,14 @@ func (a *Agent) diskDeleted(instance string) bool {
 	}
 	_, err := os.Stat(filepath.Join(a.exec.Dir(instance), diskDeletedFile))
 	return err == nil
+}
+
+// destroyVolume removes a volume wherever it is. Only the servers' word does that: what is in Ceph is no copy of this host's.
+func (a *Agent) destroyVolume(ctx context.Context, id string) error {
+	if a.cfg.Images != nil && a.cfg.Images.InCeph(id) {
+		return a.cfg.Images.Driver(id).Delete(ctx, id)
+	}
+	return a.deleteVolume(id)
 }
 
 // deleteVolume removes a volume's file; one that is gone is no error.

@@ -26,7 +26,8 @@ type BackupDisk struct {
 	Export  string // the name that it is served under
 	Since   string // the name of an earlier moment; empty: none
 	Moment  string // what EndBackup returned of that
-	Path    string // of the volume's file
+	Path    string // as the guest's Disk has it
+	Raw     bool   // it cannot note what changes
 	Scratch string // path for a file of what the guest overwrites meanwhile
 	// Passphrase is the disk's, if that is encrypted: the scratch file is then, too.
 	Passphrase Passphrase

@@ -117,7 +117,8 @@ const (
 // Disk is a volume given to a guest. Formats are always said, never found out: the
 // guest writes the file's content.
 type Disk struct {
-	Path    string
+	Path    string // of a file; with Ceph, POOL/IMAGE
+	Ceph    *Ceph  // nil for a file
 	Format  string // qcow2 or raw
 	Socket  string // where a disk without a Path is served by NBD: it backs one that a Loader brings over
 	Backing *Disk  // what an overlay rests on, down to the last; nil where nothing is
@@ -128,6 +129,13 @@ type Disk struct {
 	// Name orders a guest's disks, which get their names in the order in which it finds them:
 	// vdb, vdc and so on, vda being the first. Empty, or another's: the next that is free.
 	Name string
+}
+
+// Ceph is how a guest's QEMU reaches the cluster that has a disk.
+type Ceph struct {
+	Config string // path of ceph.conf
+	User   string
+	Key    Passphrase // the user's secret, as bytes
 }
 
 // Passphrase opens an encrypted disk. It is not printed.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 )
@@ -14,7 +15,7 @@ import (
 // Compare reads all of a snapshot, and of a volume's file that was made of it, and returns how many bytes are the same
 // from the beginning. It is an error if that is not all.
 func Compare(ctx context.Context, disk *repository.Disk, path string) (same int64, err error) {
-	v, stop, err := serve(ctx, path, "restored", "")
+	v, stop, err := serve(ctx, imagestore.Location{Path: path}, "restored", "")
 	if err != nil {
 		return 0, err
 	}

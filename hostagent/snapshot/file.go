@@ -18,7 +18,7 @@ import (
 
 // serve has qemu-nbd show a volume that no guest has, with more arguments of its. While it does, no
 // guest can take it.
-func serve(ctx context.Context, path, export string, passphrase hypervisor.Passphrase, args ...string) (v hypervisor.View, stop func(), err error) {
+func serve(ctx context.Context, at imagestore.Location, export string, passphrase hypervisor.Passphrase, args ...string) (v hypervisor.View, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-volume-")
 	if err != nil {
 		return v, nil, err
@@ -27,9 +27,9 @@ func serve(ctx context.Context, path, export string, passphrase hypervisor.Passp
 	ctx, cancel := context.WithCancel(ctx)
 	args = append(args, "--read-only", "--persistent", "-x", export, "-k", v.Socket)
 	if passphrase == "" {
-		args = append(args, "-f", "qcow2", path)
+		args = append(args, "--image-opts", at.Opts())
 	} else {
-		object, image := imagestore.Opts(path)
+		object, image := at.EncryptedOpts()
 		args = append(args, "--object", object, "--image-opts", image)
 	}
 	c := exec.CommandContext(ctx, "qemu-nbd", args...)
@@ -63,7 +63,7 @@ func serve(ctx context.Context, path, export string, passphrase hypervisor.Passp
 		select {
 		case err := <-ended:
 			stop()
-			return v, nil, fmt.Errorf("qemu-nbd %s: %w: %s", path, err, strings.TrimSpace(said.String()))
+			return v, nil, fmt.Errorf("qemu-nbd %s: %w: %s", at.Path, err, strings.TrimSpace(said.String()))
 		case <-time.After(5 * time.Millisecond):
 		}
 	}

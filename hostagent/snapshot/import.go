@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -29,7 +30,7 @@ func (m *Maker) Made(ctx context.Context, id string, key []byte) (*repository.Ma
 // Import makes a snapshot of a disk in a qcow2 file that refers to no other.
 func (m *Maker) Import(ctx context.Context, s *agentpb.Snapshot, key []byte, path string, progress func(percent int)) (stored int64, err error) {
 	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
-		v, stop, err := serve(ctx, path, "imported", "")
+		v, stop, err := serve(ctx, imagestore.Location{Path: path}, "imported", "")
 		if err != nil {
 			return nil, err
 		}

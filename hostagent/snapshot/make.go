@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -29,8 +30,8 @@ type Guest struct {
 // Job is a snapshot that is to be made. Its functions return at once.
 type Job struct {
 	*agentpb.Snapshot
-	LineKey []byte // that the blocks of its line are sealed with
-	Path    string // the volume's file
+	LineKey             []byte // that the blocks of its line are sealed with
+	imagestore.Location        // of the volume
 	// Passphrase is that of the file; empty: it is not encrypted.
 	Passphrase hypervisor.Passphrase
 	Scratch    string // path for what the guest overwrites meanwhile

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -45,7 +46,7 @@ func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor
 			}
 			args = []string{"-B", d.Since}
 		}
-		v, end, err := serve(ctx, d.Path, d.Export, d.Passphrase, args...)
+		v, end, err := serve(ctx, imagestore.Location{Path: d.Path}, d.Export, d.Passphrase, args...)
 		if err != nil {
 			return "", nil, err
 		}
@@ -123,7 +124,7 @@ func (b *bench) job(id, parent, path string) (j *Job, result func() (int64, erro
 	err := errors.New("nothing was said of " + id)
 	volume := strings.TrimSuffix(filepath.Base(path), ".qcow2")
 	return &Job{
-		Snapshot: &agentpb.Snapshot{Id: id, VolumeId: volume, Parent: parent, Key: key}, LineKey: key, Path: path,
+		Snapshot: &agentpb.Snapshot{Id: id, VolumeId: volume, Parent: parent, Key: key}, LineKey: key, Location: imagestore.Location{Path: path},
 		Begun: func() { b.begun++ }, Progress: func(int) {}, Wanted: func() bool { return true },
 		Done: func(n int64, e error) { stored, err = n, e },
 	}, func() (int64, error) { return stored, err }

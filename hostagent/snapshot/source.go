@@ -20,7 +20,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 	return &source{
 		has: func(int) bool { return true },
 		open: func(ctx context.Context, i int) (hypervisor.View, func(), error) {
-			return serve(ctx, jobs[i].Path, jobs[i].Id, jobs[i].Passphrase)
+			return serve(ctx, jobs[i].Location, jobs[i].Id, jobs[i].Passphrase)
 		},
 		end: func(_ context.Context, made []*repository.Manifest) error {
 			for i, j := range jobs {
@@ -54,7 +54,7 @@ func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, e
 		if slices.Contains(old, j.VolumeId) {
 			j.last = moment{}
 		}
-		d := hypervisor.BackupDisk{Export: j.Id, Path: j.Path, Scratch: j.Scratch, Passphrase: j.Passphrase}
+		d := hypervisor.BackupDisk{Export: j.Id, Path: j.Path, Raw: j.Raw, Scratch: j.Scratch, Passphrase: j.Passphrase}
 		if j.last.Snapshot != "" {
 			d.Since, d.Moment = j.last.Checkpoint, j.last.Definition
 		}
@@ -76,7 +76,7 @@ func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, e
 func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job, made []*repository.Manifest) error {
 	var volumes, earlier []string
 	for i, j := range jobs {
-		if made[i] != nil {
+		if made[i] != nil && !j.Raw {
 			volumes = append(volumes, j.VolumeId)
 			earlier = append(earlier, j.last.Checkpoint)
 		}
@@ -98,7 +98,7 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 		return err
 	}
 	for i, j := range jobs {
-		if made[i] != nil {
+		if made[i] != nil && !j.Raw {
 			if err := m.remember(j.VolumeId, moment{j.Id, name, definition, made[i].Stored}); err != nil {
 				return err
 			}

@@ -52,6 +52,8 @@ type cluster struct {
 	marks  map[string]int64 // sizes of the logs when the test began
 	// leash is held for as long as this process lives: the lab's nodes end when it does.
 	leash *os.File
+	// beforeGuests is called when the lab is up, if it is set.
+	beforeGuests func()
 }
 
 // guest is an instance as it was when all was well.
@@ -96,6 +98,9 @@ func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...
 	}
 	if err := c.Up(context.Background()); err != nil {
 		return err
+	}
+	if c.beforeGuests != nil {
+		c.beforeGuests()
 	}
 	return c.populate(t)
 }

@@ -121,6 +121,8 @@ func (d *Driver) backedUp(ctx context.Context, instance string, epoch int64) (do
 		path := "without a file: " + disk.Target.Dev
 		if disk.Source != nil && disk.Source.File != nil {
 			path = disk.Source.File.File
+		} else if disk.Source != nil && disk.Source.Network != nil {
+			path = disk.Source.Network.Name
 		}
 		disks[path] = disk.Target.Dev
 	}
@@ -178,7 +180,9 @@ func backupXML(socket string, b hypervisor.Backup, disks map[string]string) (*li
 		disk, kind := libvirtxml.DomainBackupPullDisk{Name: disks[path], Backup: "no"}, "no"
 		if i := slices.IndexFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Path == path }); i >= 0 {
 			x := b.Disks[i]
-			kind = "bitmap"
+			if !x.Raw {
+				kind = "bitmap"
+			}
 			disk.Backup, disk.BackupMode, disk.ExportName = "yes", "full", exportName(x.Export, b.Name)
 			disk.Driver = &libvirtxml.DomainBackupDiskDriver{Type: "qcow2"}
 			disk.Scratch = &libvirtxml.DomainDiskSource{File: &libvirtxml.DomainDiskSourceFile{File: x.Scratch}, Encryption: luks(x.Scratch, x.Passphrase)}
@@ -198,15 +202,19 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	if err != nil {
 		return err
 	}
-	moment, err := checkpoint.Marshal()
-	if err != nil {
-		return err
+	var moment golibvirt.OptString
+	if slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return !x.Raw }) {
+		text, err := checkpoint.Marshal()
+		if err != nil {
+			return err
+		}
+		moment = golibvirt.OptString{text}
 	}
 	var secrets []secret
 	limit := d.opt.CallLimit
 	for _, x := range b.Disks {
 		if x.Passphrase != "" {
-			secrets, limit = append(secrets, secret{x.Scratch, x.Passphrase}), d.opt.StartLimit // QEMU makes the scratch file's LUKS header, which takes seconds
+			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit // QEMU makes the scratch file's LUKS header, which takes seconds
 		}
 	}
 	return d.withSecrets(ctx, secrets, func() error {
@@ -216,7 +224,7 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 					return err
 				}
 			}
-			return l.DomainBackupBegin(dom, what, golibvirt.OptString{moment}, 0)
+			return l.DomainBackupBegin(dom, what, moment, 0)
 		})
 	})
 }

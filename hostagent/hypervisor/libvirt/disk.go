@@ -38,12 +38,26 @@ func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 			Name: "qemu", Type: v.Format, Cache: "writeback", Discard: "unmap",
 			ErrorPolicy: onWrite, RErrorPolicy: onRead,
 		},
-		Source:       &libvirtxml.DomainDiskSource{File: &libvirtxml.DomainDiskSourceFile{File: v.Path}, Encryption: luks(v.Path, v.Passphrase)},
+		Source:       source(v),
 		BackingStore: backing(v.Backing),
 		Target:       &libvirtxml.DomainDiskTarget{Dev: name, Bus: "virtio"},
 		Serial:       v.Serial,
 		IOTune:       ioTune(v.Shape),
 	}
+}
+
+// source is a volume's file, or its image in Ceph.
+func source(v hypervisor.Disk) *libvirtxml.DomainDiskSource {
+	s := &libvirtxml.DomainDiskSource{Encryption: luks(v.Path, v.Passphrase)}
+	if v.Ceph == nil {
+		s.File = &libvirtxml.DomainDiskSourceFile{File: v.Path}
+		return s
+	}
+	s.Network = &libvirtxml.DomainDiskSourceNetwork{
+		Protocol: "rbd", Name: v.Path, Config: &libvirtxml.DomainDiskSourceNetworkConfig{File: v.Ceph.Config},
+		Auth: &libvirtxml.DomainDiskAuth{Username: v.Ceph.User, Secret: &libvirtxml.DomainDiskSecret{Type: "ceph", UUID: cephSecret(v).uuid()}},
+	}
+	return s
 }
 
 // ioTune is how QEMU holds a disk to its limits; nil without any.

@@ -11,10 +11,23 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// secret is the passphrase of an encrypted file. libvirt knows it by a UUID that follows from the file's path.
+// secret is the passphrase of an encrypted disk, or the key to its Ceph. libvirt knows it by a UUID that follows from the path.
 type secret struct {
 	path       string
 	passphrase hypervisor.Passphrase
+	ceph       bool
+}
+
+// cephSecret is one for each disk, so that a start that forgets its secrets takes none from another.
+func cephSecret(d hypervisor.Disk) secret {
+	return secret{path: "rbd:" + d.Path, passphrase: d.Ceph.Key, ceph: true}
+}
+
+func (s secret) usage() *libvirtxml.SecretUsage {
+	if s.ceph {
+		return &libvirtxml.SecretUsage{Type: "ceph", Name: s.path}
+	}
+	return &libvirtxml.SecretUsage{Type: "volume", Volume: s.path}
 }
 
 func (s secret) uuid() string { return hypervisor.UUID("secret of " + s.path) }
@@ -22,7 +35,10 @@ func (s secret) uuid() string { return hypervisor.UUID("secret of " + s.path) }
 func secretsOf(disks []hypervisor.Disk) (out []secret) {
 	for _, d := range disks {
 		if d.Passphrase != "" {
-			out = append(out, secret{d.Path, d.Passphrase})
+			out = append(out, secret{path: d.Path, passphrase: d.Passphrase})
+		}
+		if d.Ceph != nil {
+			out = append(out, cephSecret(d))
 		}
 	}
 	return out
@@ -55,7 +71,7 @@ func (d *Driver) withSecrets(ctx context.Context, all []secret, call func() erro
 	for _, s := range all {
 		text, err := (&libvirtxml.Secret{
 			Ephemeral: "yes", Private: "yes", UUID: s.uuid(), Description: "a volume of Mica's",
-			Usage: &libvirtxml.SecretUsage{Type: "volume", Volume: s.path},
+			Usage: s.usage(),
 		}).Marshal()
 		if err != nil {
 			return err

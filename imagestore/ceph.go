@@ -1,0 +1,311 @@
+package imagestore
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"syscall"
+
+	"github.com/micacloud/mica/internal/atomicfile"
+)
+
+// Ceph names a pool of RBD images, and how to reach it.
+type Ceph struct {
+	Pool   string
+	Prefix string // of the names of images: storages that share a pool do not meet
+	User   string // without "client."
+	Config string // path of ceph.conf, which says where the monitors and the user's keyring are
+}
+
+// cephMark is the file of a store that says which pool its volumes are in.
+const cephMark = "ceph-pool"
+
+var cephName = regexp.MustCompile(`^\w[\w.-]*$`)
+
+// UseCeph has new volumes made in a pool; none if its name is empty. It refuses any other pool than the store has had:
+// a host would take the volumes there for lost. Call it before the store is used.
+func (s *Store) UseCeph(c Ceph) error {
+	mark, want := filepath.Join(s.Dir(), cephMark), c.Pool+"/"+c.Prefix
+	had, err := os.ReadFile(mark)
+	switch {
+	case err == nil && strings.TrimSpace(string(had)) != want:
+		return fmt.Errorf("the volumes of %s are in Ceph as %s: name that pool and storage, or remove %s if none is left", s.Dir(), bytes.TrimSpace(had), mark)
+	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return err
+	case c.Pool == "":
+		return nil
+	case !cephName.MatchString(c.Pool) || !cephName.MatchString(c.Prefix) || !cephName.MatchString(c.User) || !filepath.IsAbs(c.Config) || strings.Contains(c.Config, ":"):
+		return errors.New("the names of Ceph's pool and user, and that of the storage, may have letters, digits and _ . -, and the path of ceph.conf must be absolute, without a colon")
+	}
+	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
+		return err
+	}
+	if s.ceph = (&cephDriver{Ceph: c, s: s}); had != nil {
+		return nil
+	}
+	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
+}
+
+// HasCeph reports whether new volumes are made in Ceph.
+func (s *Store) HasCeph() bool { return s.ceph != nil }
+
+// Key reads the user's secret from its keyring. A guest's QEMU may not read that file, and gets it from libvirt.
+func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
+	name := "client." + c.User
+	keyrings, err := output(ctx, "ceph-conf", "--conf", c.Config, "--name", name, "--show-config-value", "keyring")
+	if err != nil {
+		return nil, fmt.Errorf("read %s (Debian's ceph-common and qemu-block-extra are needed): %w", c.Config, err)
+	}
+	for path := range strings.SplitSeq(string(keyrings), ",") {
+		if key, err := output(ctx, "ceph-authtool", "--print-key", "--name", name, path); err == nil {
+			return base64.StdEncoding.DecodeString(string(key))
+		}
+	}
+	return nil, fmt.Errorf("no key of Ceph's %s is in %s: `ceph auth get-or-create %s mon 'profile rbd' osd 'profile rbd pool=%s'` prints one", name, keyrings, name, c.Pool)
+}
+
+// output runs a program and returns what it printed.
+func output(ctx context.Context, name string, args ...string) ([]byte, error) {
+	out, err := exec.CommandContext(ctx, name, args...).Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		err = fmt.Errorf("%s: %w: %s", name, err, brief(string(exit.Stderr)))
+	}
+	return bytes.TrimSpace(out), err
+}
+
+// cephDriver keeps each volume in an RBD image: see DESIGN.md.
+type cephDriver struct {
+	Ceph
+	s     *Store
+	bases [16]sync.Mutex
+	known sync.Map // VolumeInfo by id: asking Ceph takes a process, and agents ask often
+}
+
+// rbd runs Ceph's program of that name, whose exit status is an errno.
+func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
+	out, err := output(ctx, "rbd", append([]string{"--conf", c.Config, "--id", c.User, "--rbd-default-clone-format=2"}, args...)...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		switch syscall.Errno(exit.ExitCode()) {
+		case syscall.ENOENT:
+			if said := string(exit.Stderr); !strings.Contains(said, "opening pool") && !strings.Contains(said, "connect") { // else nothing is known of the image
+				err = fmt.Errorf("%w: %w", ErrNotFound, err)
+			}
+		case syscall.EEXIST:
+			err = fmt.Errorf("%w: %w", fs.ErrExist, err)
+		}
+	}
+	return out, err
+}
+
+// ensure runs rbd, for which one error says that there was nothing to do.
+func (c *cephDriver) ensure(ctx context.Context, done error, args ...string) error {
+	if _, err := c.rbd(ctx, args...); !errors.Is(err, done) {
+		return err
+	}
+	return nil
+}
+
+func (c *cephDriver) image(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
+
+// unfinished is the name under which this host fills an image.
+func (c *cephDriver) unfinished(image string) string { return image + c.s.temp + "new" }
+
+type rbdInfo struct {
+	Size   int64
+	Parent struct{ Image string }
+}
+
+func (c *cephDriver) info(ctx context.Context, image string) (i rbdInfo, err error) {
+	out, err := c.rbd(ctx, "info", "--format=json", image)
+	if err == nil {
+		err = json.Unmarshal(out, &i)
+	}
+	return i, err
+}
+
+// Describe implements Driver. A volume that was as large as wanted is not asked for again.
+func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
+	if have, ok := c.known.Load(v.ID); ok && have.(VolumeInfo).VirtualSize >= int64(v.SizeGiB)<<30 {
+		return have.(VolumeInfo), nil
+	}
+	have := VolumeInfo{ID: v.ID, Location: Location{Path: c.image(v.ID), Ceph: &c.Ceph, Raw: !v.Encrypted}}
+	image, err := c.info(ctx, have.Path)
+	if err != nil {
+		return VolumeInfo{}, err
+	}
+	if have.VirtualSize = image.Size; v.Encrypted {
+		var qcow2 struct {
+			Size int64 `json:"virtual-size"`
+		}
+		out, err := output(ctx, c.s.qemu, "info", "--force-share", "--output=json", "--image-opts", have.Opts())
+		if err = cmp.Or(err, json.Unmarshal(out, &qcow2)); err != nil {
+			return VolumeInfo{}, err
+		}
+		have.VirtualSize = qcow2.Size
+	}
+	c.known.Store(v.ID, have)
+	return have, nil
+}
+
+// Create implements Driver.
+func (c *cephDriver) Create(ctx context.Context, v Spec) error {
+	defer c.s.lockVolume(v.ID)()
+	if _, err := c.Describe(ctx, v); !errors.Is(err, ErrNotFound) {
+		return err
+	}
+	var from []string // for qemu-img convert
+	if v.URL != "" {
+		from = []string{"-f", "raw", v.URL}
+	} else if v.Image != "" {
+		image, err := c.s.Get(v.Image)
+		if err != nil {
+			return err
+		}
+		if image.VirtualSize > int64(v.SizeGiB)<<30 {
+			return fmt.Errorf("volume %s: %w: %d GiB", v.ID, ErrTooSmall, v.SizeGiB)
+		}
+		from = []string{"-f", "qcow2", image.Path}
+	}
+	size := fmt.Sprintf("%dG", v.SizeGiB)
+	return c.build(ctx, c.image(v.ID), func(image string) (err error) {
+		switch {
+		case v.Encrypted:
+			return c.encrypted(ctx, image, size, v.Passphrase, from)
+		case from != nil:
+			return c.clone(ctx, image, size, c.image("base-"+cmp.Or(v.Image, v.Snapshot)), from)
+		}
+		_, err = c.rbd(ctx, "create", "--size", size, image)
+		return err
+	})
+}
+
+// build makes an image under a name of this host's and then renames it, unless another host was faster.
+func (c *cephDriver) build(ctx context.Context, image string, fill func(image string) error) error {
+	tmp := c.unfinished(image)
+	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp); err != nil {
+		return err
+	}
+	err := fill(tmp)
+	if err == nil {
+		if _, err = c.rbd(ctx, "rename", tmp, image); err == nil {
+			return nil
+		}
+	}
+	if errors.Is(err, fs.ErrExist) {
+		err = nil
+	}
+	return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp))
+}
+
+// filename names an image that qemu-img is to make.
+func (c *cephDriver) filename(image string) string {
+	return "rbd:" + image + ":id=" + c.User + ":conf=" + c.Config
+}
+
+func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase string, from []string) error {
+	e := c.s.Encrypted(passphrase)
+	if err := e.qemuImg(ctx, "create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions, c.filename(image), size); err != nil {
+		return err
+	}
+	// QEMU enlarges the image for each write past its end, which is slow.
+	if _, err := c.rbd(ctx, "resize", "--no-progress", "--size", size, image); err != nil || from == nil {
+		return err
+	}
+	object, opts := Location{Path: image, Ceph: &c.Ceph}.EncryptedOpts()
+	return e.qemuImg(ctx, append(append([]string{"convert", "-t", "writeback", "--object", object, "-n", "--target-is-zero", "--target-image-opts"}, from...), opts)...)
+}
+
+func (c *cephDriver) lockBase(base string) (unlock func()) {
+	mu := &c.bases[crc32.ChecksumIEEE([]byte(base))%uint32(len(c.bases))]
+	mu.Lock()
+	return mu.Unlock
+}
+
+// clone makes an image that shares its blocks with a base. The first clone copies the base into Ceph.
+func (c *cephDriver) clone(ctx context.Context, image, size, base string, from []string) error {
+	defer c.lockBase(base)()
+	_, err := c.rbd(ctx, "clone", base+"@base", image)
+	if errors.Is(err, ErrNotFound) {
+		if _, err = c.info(ctx, base); errors.Is(err, ErrNotFound) {
+			err = c.build(ctx, base, func(tmp string) error {
+				_, err := output(ctx, c.s.qemu, append(append([]string{"convert", "-t", "writeback", "-W", "-O", "raw"}, from...), c.filename(tmp))...)
+				return err
+			})
+		}
+		if err == nil {
+			err = c.ensure(ctx, fs.ErrExist, "snap", "create", base+"@base")
+		}
+		if err == nil {
+			_, err = c.rbd(ctx, "clone", base+"@base", image)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return c.resize(ctx, Location{Path: image, Ceph: &c.Ceph, Raw: true}, size)
+}
+
+// resize is by qemu-img, as rbd refuses the size that an image has already.
+func (c *cephDriver) resize(ctx context.Context, l Location, size string) error {
+	_, err := output(ctx, c.s.qemu, "resize", "-q", "--image-opts", l.Opts(), size)
+	return err
+}
+
+// Grow implements Driver.
+func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
+	have, err := c.Describe(ctx, v)
+	if err != nil || have.VirtualSize >= int64(v.SizeGiB)<<30 {
+		return err
+	}
+	defer c.s.lockVolume(v.ID)()
+	defer c.known.Delete(v.ID)
+	size := fmt.Sprintf("%dG", v.SizeGiB)
+	if !v.Encrypted {
+		return c.resize(ctx, have.Location, size)
+	}
+	object, opts := have.EncryptedOpts()
+	return c.s.Encrypted(v.Passphrase).qemuImg(ctx, "resize", "-q", "--object", object, "--image-opts", opts, size)
+}
+
+// Delete implements Driver. Ceph refuses an image that somebody has open, and for 30 seconds one whose QEMU was killed.
+func (c *cephDriver) Delete(ctx context.Context, id string) error {
+	unlock := c.s.lockVolume(id)
+	c.known.Delete(id)
+	err := errors.Join(c.remove(ctx, c.image(id)), c.remove(ctx, c.unfinished(c.image(id))))
+	if unlock(); err != nil {
+		return err
+	}
+	return c.s.DeleteVolume(id)
+}
+
+// remove deletes an image, and its base with the last clone. If another host clones the base meanwhile, Ceph keeps it.
+func (c *cephDriver) remove(ctx context.Context, image string) error {
+	have, err := c.info(ctx, image)
+	if err != nil && !errors.Is(err, ErrNotFound) { // one that is half removed is not found either
+		return err
+	}
+	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image); err != nil || have.Parent.Image == "" {
+		return err
+	}
+	base := c.Pool + "/" + have.Parent.Image
+	defer c.lockBase(base)()
+	if clones, err := c.rbd(ctx, "children", base); err != nil || len(clones) > 0 {
+		return err
+	}
+	if err := c.ensure(ctx, ErrNotFound, "snap", "purge", "--no-progress", base); err != nil {
+		return err
+	}
+	return c.ensure(ctx, ErrNotFound, "rm", "--no-progress", base)
+}
