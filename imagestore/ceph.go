@@ -198,13 +198,10 @@ func (c *cephDriver) build(ctx context.Context, image string, fill func(image st
 		return err
 	}
 	err := fill(tmp)
-	if err == nil {
-		if _, err = c.rbd(ctx, "rename", tmp, image); err == nil {
-			return nil
+	if err == nil { // of two renames at once both may say that they succeeded, and one image keeps its old name
+		if err := c.ensure(ctx, fs.ErrExist, "rename", tmp, image); err != nil {
+			return err // it may have both names now
 		}
-	}
-	if errors.Is(err, fs.ErrExist) {
-		err = nil
 	}
 	return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", tmp))
 }

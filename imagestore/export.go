@@ -27,9 +27,12 @@ func (e *Exported) Close() error {
 	return nil
 }
 
-// Export writes a disk in a format: qcow2, raw, vmdk or vhd. The disk is one that qemu-img reads at a URL or a path, as what
+// Export writes a disk in a format: qcow2, raw, vmdk, vhd or ova. The disk is one that qemu-img reads at a URL or a path, as what
 // from says.
 func (s *Store) Export(ctx context.Context, disk string, from, format Format) (*Exported, error) {
+	if format == FormatOVA {
+		return s.exportOVA(ctx, disk, from)
+	}
 	args := exports[format]
 	if args == nil {
 		return nil, refuse("format", "disks are not exported as %q", format)

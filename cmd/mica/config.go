@@ -235,7 +235,7 @@ func hostFlags(c *cobra.Command) {
 	f.String("ceph-user", "mica", "Ceph's `user` for that pool, without \"client.\"")
 	f.String("ceph-config", "/etc/ceph/ceph.conf", "`file` that says where Ceph's monitors and the user's keyring are")
 	f.String("snapshots", "", "where snapshots are kept, the same for all hosts: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (default: snapshots in the data directory, for this host alone)")
-	f.Bool("volumes-at-once", false, "use volumes of snapshots before all of the snapshot is on this host; being tried, not for data that you need")
+	f.Bool("volumes-at-once", true, "use volumes of snapshots before all of the snapshot is on this host")
 	f.Int("sim-hosts", 1, "number of simulated hosts, spread over the zones")
 	f.Int("sim-vcpus", 64, "CPUs of each")
 	f.String("sim-memory", "256G", "memory of each")

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
@@ -23,7 +24,7 @@ import (
 )
 
 // exportEndings are the formats that a file's name says.
-var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow2, ".raw": imagestore.FormatRaw, ".img": imagestore.FormatRaw, ".vmdk": imagestore.FormatVMDK, ".vhd": imagestore.FormatVHD}
+var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow2, ".raw": imagestore.FormatRaw, ".img": imagestore.FormatRaw, ".vmdk": imagestore.FormatVMDK, ".vhd": imagestore.FormatVHD, ".ova": imagestore.FormatOVA}
 
 func imageExportCommand() *cobra.Command {
 	var format string
@@ -31,12 +32,12 @@ func imageExportCommand() *cobra.Command {
 		Use: "export AMI FILE", Short: "Write an image's disk into a file on this machine, by an account's keys", Args: cobra.ExactArgs(2),
 		Long: `Write an image's disk into a file on this machine, by an account's keys.
 
-It comes block by block with the EBS direct APIs. The file's name says the format: .qcow2, .raw, .img, .vmdk
-or .vhd. All but the raw ones need qemu-img on this machine.`,
+It comes block by block with the EBS direct APIs. The file's name says the format: .qcow2, .raw, .img, .vmdk,
+.vhd or .ova. All but the raw ones need qemu-img on this machine.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			as := cmp.Or(imagestore.Format(format), exportEndings[strings.ToLower(filepath.Ext(args[1]))])
-			if !slices.Contains([]imagestore.Format{imagestore.FormatQcow2, imagestore.FormatRaw, imagestore.FormatVMDK, imagestore.FormatVHD}, as) {
-				return fmt.Errorf("%s: its name does not say what it is to be: end it in .qcow2, .raw, .vmdk or .vhd, or say --format", args[1])
+			if !slices.Contains(slices.Collect(maps.Values(exportEndings)), as) {
+				return fmt.Errorf("%s: its name does not say what it is to be: end it in .qcow2, .raw, .vmdk, .vhd or .ova, or say --format", args[1])
 			}
 			client, err := newAWSClient(cmd)
 			if err != nil {
@@ -63,7 +64,7 @@ or .vhd. All but the raw ones need qemu-img on this machine.`,
 		},
 	}
 	clientFlags(c)
-	c.Flags().StringVar(&format, "format", "", "qcow2, raw, vmdk or vhd (default: what the file's name says)")
+	c.Flags().StringVar(&format, "format", "", "qcow2, raw, vmdk, vhd or ova (default: what the file's name says)")
 	return c
 }
 

@@ -3,10 +3,7 @@ package ec2_test
 import (
 	"errors"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/model"
@@ -22,7 +19,6 @@ func TestEveryActionByCLI(t *testing.T) {
 		t.Skip("short") // the command line takes a moment for each command
 	}
 	t.Parallel()
-	interpreter := pythonWithCLI(t)
 	c, address := serveCloud(t)
 	c.fleet(6)
 	c.update(func(tx *store.Tx) (err error) {
@@ -41,39 +37,15 @@ func TestEveryActionByCLI(t *testing.T) {
 	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(interpreter, filepath.Join("testdata", "cli.py"), address, filepath.Join("testdata", "cli.txt"),
-		"image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
-	cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
 	for i := range store.Instances.List(c.db.Stale()) {
 		if i.RebootCount != 1 {
 			t.Errorf("%s was rebooted %d times", i.ID, i.RebootCount) // no answer shows it
 		}
 	}
-	called := strings.Fields(string(out))
 	for a := range c.reg.Actions() {
-		switch name := a.Service + ":" + a.Name; {
-		case a.Service != "ec2": // most of STS is for others than the account's root
-		case slices.Contains(called, "-"+name):
-			t.Logf("this AWS CLI is too old for %s", name)
-		case !slices.Contains(called, name):
-			t.Errorf("testdata/cli.txt does not call %s of %s", a.Name, a.Service)
+		if a.Service == "ec2" { // internal/e2e has the other services
+			wantCalled(a.Service, a.Name)
 		}
 	}
-}
-
-// pythonWithCLI returns an interpreter that has the AWS CLI as a module.
-func pythonWithCLI(t *testing.T) string {
-	t.Helper()
-	testkit.NeedProgram(t, "aws")
-	for _, name := range []string{"python3", "/usr/bin/python3"} {
-		if exec.Command(name, "-c", "import awscli.clidriver, jmespath").Run() == nil {
-			return name
-		}
-	}
-	testkit.Skip(t, "needs python3 with the AWS CLI's module awscli")
-	return ""
 }

@@ -109,7 +109,7 @@ func notInImageName(r rune) bool {
 
 // imageVisible reports whether the caller may see and launch an image.
 func imageVisible(c *action.Call, i *model.Image) bool {
-	return i.VisibleTo(c.Account, c.Region) && (allowedImages(c).State != "enabled" || *imageAllowed(c, i))
+	return i.VisibleTo(c.Account, c.Region) && !imageBarred(c, i)
 }
 
 func noImage(missing ...string) error {
@@ -287,11 +287,12 @@ func executableByAny(c *action.Call, i *imageRow, users []string) bool {
 func creationDate(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") }
 
 func imageMapping(i *model.Image) []*gen.BlockDeviceMapping {
+	root := rootVolume(i)
 	out := []*gen.BlockDeviceMapping{{
 		DeviceName: &i.RootDevice,
 		Ebs: &gen.EbsBlockDevice{
-			DeleteOnTermination: new(true), SnapshotId: &i.SnapshotID, VolumeSize: new(int64(sizeGiB(i))),
-			VolumeType: new(defaultVolumeType), Iops: new(int64(model.GP3IOPS)), Throughput: new(int64(model.GP3ThroughputMiB)), Encrypted: &i.Encrypted,
+			DeleteOnTermination: &root.delete, SnapshotId: &i.SnapshotID, VolumeSize: new(int64(root.shape.SizeGiB)),
+			VolumeType: &root.shape.Type, Iops: rate(root.shape.IOPS), Throughput: rate(root.shape.ThroughputMiB), Encrypted: &i.Encrypted,
 		},
 	}}
 	for _, d := range i.Devices {
@@ -319,7 +320,7 @@ func toImage(i *imageRow) *gen.Image {
 		ImageType: new("machine"), Public: &i.Public, OwnerId: &i.Account, PlatformDetails: new("Linux/UNIX"), UsageOperation: new("RunInstances"),
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
-		BootMode: &i.BootMode, Tags: toTags(i.tags()), DeregistrationProtection: new(nonEmpty(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
+		BootMode: str(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(nonEmpty(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
 		ImageAllowed: i.allowed, SourceImageId: str(i.OfImage), SourceImageRegion: str(i.OfRegion), SourceInstanceId: str(i.OfInstance),
 	}
 	if i.Description != "" {

@@ -64,6 +64,11 @@ func imageAllowed(c *action.Call, i *model.Image) *bool {
 	}))
 }
 
+// imageBarred reports whether the caller's criteria hide an image from it.
+func imageBarred(c *action.Call, i *model.Image) bool {
+	return i.Account != c.Account && allowedImages(c).State == "enabled" && !*imageAllowed(c, i)
+}
+
 var imageProvider = regexp.MustCompile(`^([0-9]{12}|amazon|aws-marketplace|aws-backup-vault|none)$`)
 
 func replaceImageCriteria(c *action.Call, in *gen.ReplaceImageCriteriaInAllowedImagesSettingsRequest) (*gen.ReplaceImageCriteriaInAllowedImagesSettingsResult, error) {

@@ -44,7 +44,7 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	}
 	of := store.Images.Get(c, *in.SourceImageId)
 	switch {
-	case of == nil || !of.VisibleTo(c.Account, val(in.SourceRegion)):
+	case of == nil || !of.VisibleTo(c.Account, val(in.SourceRegion)) || imageBarred(c, of):
 		return nil, noImage(*in.SourceImageId)
 	case of.State != imageAvailable:
 		return nil, apierr.New("InvalidAMIID.Unavailable", "The image ID '%s' is no longer available", of.ID)

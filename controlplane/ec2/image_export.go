@@ -25,7 +25,7 @@ func checkExportImage(in *gen.ExportImageRequest) error {
 	case len(val(in.S3ExportLocation.S3Prefix)) > 900: // a key has 1,024 bytes
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter S3Prefix is invalid. It is too long.", clip(*in.S3ExportLocation.S3Prefix))
 	}
-	if err := cmp.Or(oneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2"), checkSnapshotDescription(in.Description)); err != nil {
+	if err := cmp.Or(oneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
 		return err
 	}
 	_, err := parseTagSpecs(in.TagSpecifications, "export-image-task")

@@ -51,6 +51,16 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if next.Devices, err = imageDevices(c, in.BlockDeviceMappings, next.RootDevice); err != nil {
 		return nil, err
 	}
+	for _, m := range in.BlockDeviceMappings {
+		if root := rootVolume(&next); *m.DeviceName == root.device && m.Ebs != nil {
+			if err := root.mapped(c, m.Ebs); err != nil {
+				return nil, err
+			}
+			next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
+		}
+	}
+	// Terraform replaces an image that shows anything else than it asked for.
+	next.ENASupport, next.BootMode = orDefault(in.EnaSupport, true), orDefault(in.BootMode, base.BootMode)
 	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
 }
 
@@ -94,5 +104,5 @@ func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, erro
 	if err != nil {
 		return nil, err
 	}
-	return &model.Image{Arch: orDefault(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30, BootMode: bootBIOS}, nil
+	return &model.Image{Arch: orDefault(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}, nil
 }

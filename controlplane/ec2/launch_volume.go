@@ -24,13 +24,22 @@ type volumeSpec struct {
 	encryption encryption
 }
 
+// rootVolume is the one that an image's instances get unless a launch says otherwise.
+func rootVolume(image *model.Image) volumeSpec {
+	s := volumeSpec{
+		device: image.RootDevice, root: true, delete: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
+		shape: model.VolumeShape{Type: defaultVolumeType, SizeGiB: sizeGiB(image), IOPS: model.GP3IOPS, ThroughputMiB: model.GP3ThroughputMiB},
+	}
+	if image.Root.Device != "" {
+		s.shape, s.delete = image.Root.Shape, image.Root.DeleteOnTermination
+	}
+	return s
+}
+
 // imageVolumes are those that an image's instances get unless a launch says otherwise, the root
 // first.
 func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
-	out := []volumeSpec{{
-		device: image.RootDevice, root: true, delete: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
-		shape: model.VolumeShape{Type: defaultVolumeType, SizeGiB: sizeGiB(image), IOPS: model.GP3IOPS, ThroughputMiB: model.GP3ThroughputMiB},
-	}}
+	out := []volumeSpec{rootVolume(image)}
 	for _, d := range image.Devices {
 		s := volumeSpec{device: d.Device, shape: d.Shape, delete: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
 		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil { // whoever's: the image is the caller's to use

@@ -15,7 +15,7 @@ const maxCertificates = 25 // of a listener, besides its default one
 func registerCertificates(r *wire.Registry[*action.Call]) {
 	const listener = "listener"
 	wire.Handle(r, spec("DescribeListenerCertificates", listener, false), describeListenerCertificates)
-	wire.Handle(r, spec("AddListenerCertificates", listener, true), addListenerCertificates)
+	wire.Handle(r, partial(spec("AddListenerCertificates", listener, true), "there are no certificates"), addListenerCertificates)
 	wire.Handle(r, spec("RemoveListenerCertificates", listener, true), removeListenerCertificates)
 }
 

@@ -19,7 +19,7 @@ const maxBalancers = 50 // of an account in a region
 
 func registerBalancers(r *wire.Registry[*action.Call]) {
 	const balancer = "loadbalancer"
-	wire.Handle(r, partial(spec("CreateLoadBalancer", balancer, true), "application and network load balancers; IPv4"), createLoadBalancer)
+	wire.Handle(r, partial(spec("CreateLoadBalancer", balancer, true), "it stays provisioning, and carries no traffic"), createLoadBalancer)
 	wire.Handle(r, spec("DescribeLoadBalancers", balancer, false), describeLoadBalancers)
 	wire.Handle(r, spec("DeleteLoadBalancer", balancer, true), deleteLoadBalancer)
 	wire.Handle(r, spec("DescribeLoadBalancerAttributes", balancer, false), describeBalancerAttributes)

@@ -252,6 +252,8 @@ type Image struct {
 	OfImage    string `since:"3"`
 	OfRegion   string `since:"3"`
 	OfInstance string `since:"3"`
+	// Root is what RegisterImage said of the root volume. Without a Device it is gp3, as large as the snapshot, and deleted with its instance.
+	Root ImageDevice `since:"4"`
 }
 
 // ImageDevice is a volume that the instances of an image get, besides their root.

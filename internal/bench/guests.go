@@ -189,7 +189,7 @@ func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 				took := time.Since(began)
 				return took, c.terminate(ctx, i.ID)
 			},
-			func() (time.Duration, error) { return c.rawQEMU(ctx, &args) })
+			func() (time.Duration, error) { return c.rawQEMU(ctx, &args, "", banner) })
 		return err
 	})
 	return ours, baseline, err

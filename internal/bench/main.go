@@ -69,6 +69,13 @@ var benches = []bench{
 	{"a host of 1,000 interfaces knows of a moved address (s) / 1 s", 1, "lower", false, movedAddress},
 	{"VXLAN between hosts / plain veth (GiB/s)", 0, "higher", false, tunnelRate}, // told, not judged
 	{"volume of a snapshot of 100 GB until a guest reads it / of 1 GB (s)", 1.2, "lower", true, fromSnapshot},
+	{"storage: a guest's 4 KiB random I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("random")},
+	{"storage: a guest's 1 MiB sequential I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("sequential")},
+	{"storage: 20 snapshots with 1% changed, stored / changes compressed (B)", 1.3, "lower", true, snapshotSize},
+	{"storage: a snapshot with 1% changed / reading the changed blocks (s)", 2, "lower", true, snapshotTime},
+	{"storage: heap during snapshots of 1 TiB / of 100 GiB (B)", 1.5, "lower", true, snapshotMemory},
+	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
+	{"fast launch to SSH banner / cold boot (s)", 1.0 / 20, "lower", true, fastLaunch},
 	{"RunInstances to domain running / virsh define + start (s)", 1.10, "lower", true, domainRunning},
 	{"live migration pause of an idle 256 MiB guest (s) / 500 ms", 1, "lower", true, migrationPause},
 	{"RunInstances to SSH banner / raw QEMU to SSH banner (s)", 1.05, "lower", true, sshBanner},

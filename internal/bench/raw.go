@@ -88,14 +88,15 @@ func handArgs(from []string, disk, tap, dir string) []string {
 	return append(out,
 		"-netdev", "tap,id=hostnet0,ifname="+tap+",script=no,downscript=no",
 		"-chardev", "file,id=charserial0,path="+filepath.Join(dir, "raw-console.log"),
+		"-chardev", "null,id=charchannel0",
 		"-qmp", "unix:"+filepath.Join(dir, "qmp.sock")+",server=on,wait=off")
 }
 
 var overlayPath = regexp.MustCompile(`[^":,=]*/volumes/vol-[0-9a-f]+\.qcow2`)
 
-// rawQEMU times a guest started by hand, from exec to its SSH banner, with the network,
+// rawQEMU times a guest started by hand, from exec to the end of use, with the network,
 // the metadata and the disk made before.
-func (c *cloud) rawQEMU(ctx context.Context, args *[]string) (took time.Duration, err error) {
+func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, use func(ctx context.Context, address string) error) (took time.Duration, err error) {
 	if *args == nil {
 		return 0, errors.New("no arguments to take over")
 	}
@@ -118,7 +119,7 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string) (took time.Duration
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if err := c.serveGuest(ctx, k, mac); err != nil {
+	if err := c.serveGuest(ctx, k, mac, userData); err != nil {
 		return 0, err
 	}
 
@@ -148,7 +149,7 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string) (took time.Duration
 	if _, err := fmt.Fprintln(qmp, `{"execute":"cont"}`); err != nil {
 		return 0, err
 	}
-	if err := banner(ctx, rawPublic); err != nil {
+	if err := use(ctx, rawPublic); err != nil {
 		return 0, err
 	}
 	return time.Since(began), nil
@@ -166,7 +167,7 @@ func layNetwork(ctx context.Context, k *kernel.Kernel, mac, tap string) error {
 		Interfaces: []plan.Interface{{ID: rawENI, SubnetID: "subnet-0000000000000beef", MAC: hw, PrivateIP: netip.MustParseAddr(rawIP),
 			PublicIP: netip.MustParseAddr(rawPublic), Groups: []string{"sg-0000000000000beef"}, SourceDestCheck: true}},
 		Groups: []plan.Group{{ID: "sg-0000000000000beef", Members: []netip.Addr{netip.MustParseAddr(rawIP)},
-			Ingress: []plan.Rule{{ID: "sgr-1", Protocol: plan.ProtocolTCP, FromPort: 22, ToPort: 22, ICMPType: -1, ICMPCode: -1, CIDR: any}},
+			Ingress: []plan.Rule{{ID: "sgr-1", Protocol: plan.ProtocolTCP, FromPort: 22, ToPort: 2324, ICMPType: -1, ICMPCode: -1, CIDR: any}},
 			Egress:  []plan.Rule{{ID: "sgr-2", Protocol: plan.ProtocolAll, FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1, CIDR: any}}}},
 	}}}
 	if host.Uplinks, host.Address, err = kernel.Uplinks(); err != nil {
@@ -181,13 +182,13 @@ func layNetwork(ctx context.Context, k *kernel.Kernel, mac, tap string) error {
 
 // serveGuest answers DHCP, DNS and metadata as Mica's agent does: a service that is
 // missing here would slow the baseline down.
-func (c *cloud) serveGuest(ctx context.Context, k *kernel.Kernel, mac string) error {
+func (c *cloud) serveGuest(ctx context.Context, k *kernel.Kernel, mac, userData string) error {
 	l := lone{
 		vpc: &agentpb.VPC{Id: rawVPC, Cidrs: []string{"172.30.0.0/16"}, DnsSupport: true, Domain: "eu-central-1.compute.internal",
 			Subnets: []*agentpb.Subnet{{Id: "subnet-0000000000000beef", Cidr: "172.30.0.0/20", Zone: "eu-central-1a"}}},
 		boot: &agentpb.Boot{InstanceId: "i-0000000000000beef", Epoch: 1,
 			Interfaces: []*agentpb.Interface{{Id: rawENI, Mac: mac, VpcId: rawVPC, SubnetId: "subnet-0000000000000beef", PrivateIp: rawIP, PublicIp: rawPublic, SourceDestCheck: true}},
-			Metadata: &agentpb.Metadata{Account: "000000000001", Region: "eu-central-1", Zone: "eu-central-1a", ZoneId: "euc1-az1", Partition: "aws", Domain: "amazonaws.com",
+			Metadata: &agentpb.Metadata{UserData: []byte(userData), Account: "000000000001", Region: "eu-central-1", Zone: "eu-central-1a", ZoneId: "euc1-az1", Partition: "aws", Domain: "amazonaws.com",
 				AmiId: "ami-0000000000000beef", InstanceType: "t3.small", ReservationId: "r-0000000000000beef", Hostname: "ip-172-30-0-10.eu-central-1.compute.internal",
 				SecurityGroups: []string{"ssh"}, HttpTokens: "optional", HopLimit: 1, HttpEndpoint: "enabled", InstanceTags: "disabled", RootDevice: "/dev/xvda", Arch: "x86_64",
 				Interfaces: []*agentpb.InterfaceMeta{{Id: rawENI, Mac: mac, SubnetId: "subnet-0000000000000beef", SubnetCidr: "172.30.0.0/20", VpcId: rawVPC,

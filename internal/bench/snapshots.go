@@ -2,11 +2,8 @@ package main
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
-	"io"
-	"net"
 	"strconv"
 	"strings"
 	"time"
@@ -16,22 +13,10 @@ import (
 // one of 1 GiB by turns. Both have a line at their ends, and nothing else.
 func fromSnapshot(ctx context.Context, quick bool) (ours, baseline float64, err error) {
 	err = withCloud(ctx, func(c *cloud) error {
-		ami, err := c.importGuest(ctx, "tiny")
+		g, err := c.shellGuest(ctx)
 		if err != nil {
 			return err
 		}
-		shell := base64.StdEncoding.EncodeToString([]byte("#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\n"))
-		i, err := c.run(ctx, "ImageId", ami, "InstanceType", "t3.nano", "UserData", shell)
-		if err == nil {
-			i, err = c.await(ctx, i.ID, "running")
-		}
-		if err == nil {
-			err = c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "tcp", "FromPort", "2323", "ToPort", "2323", "CidrIp", "0.0.0.0/0")
-		}
-		if err != nil {
-			return err
-		}
-		g := snapshotGuest{c, i}
 		large, err := g.snapshot(ctx, 100)
 		if err != nil {
 			return err
@@ -43,7 +28,7 @@ func fromSnapshot(ctx context.Context, quick bool) (ours, baseline float64, err 
 		ours, baseline, err = turns(pick(quick, 1, 8),
 			func() (time.Duration, error) { return g.use(ctx, large, 100) },
 			func() (time.Duration, error) { return g.use(ctx, small, 1) })
-		return errors.Join(err, c.terminate(ctx, i.ID))
+		return errors.Join(err, c.terminate(ctx, g.ID))
 	})
 	return ours, baseline, err
 }
@@ -74,14 +59,14 @@ func (g snapshotGuest) drop(ctx context.Context, id string) error {
 }
 
 // until asks until the answer has a word, and then does the rest.
-func (g snapshotGuest) until(ctx context.Context, action, name, id, word string, then func() error) error {
+func (c *cloud) until(ctx context.Context, action, name, id, word string, then func() error) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	for {
 		var out struct {
 			Text string `xml:",innerxml"`
 		}
-		if err := g.call(ctx, &out, action, name, id); err != nil {
+		if err := c.call(ctx, &out, action, name, id); err != nil {
 			return err
 		}
 		if strings.Contains(out.Text, word) {
@@ -127,21 +112,7 @@ func (g snapshotGuest) use(ctx context.Context, snapshot string, gib int) (took 
 
 // sh runs a command in the guest, where $d is a volume's disk.
 func (g snapshotGuest) sh(ctx context.Context, volume, command string) (string, error) {
-	c, err := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", g.Public+":2323")
-	for end := time.Now().Add(time.Minute); err != nil && time.Now().Before(end); { // it boots
-		time.Sleep(100 * time.Millisecond)
-		c, err = (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", g.Public+":2323")
-	}
-	if err != nil {
-		return "", err
-	}
-	defer c.Close()
-	_ = c.SetDeadline(time.Now().Add(2 * time.Minute))
 	serial := strings.ReplaceAll(volume, "-", "")
 	find := "while :; do d=$(cd /sys/class/block && grep -l '^" + serial + "' */serial 2>/dev/null | cut -d/ -f1); [ -b \"/dev/$d\" ] && break; usleep 5000; done; d=/dev/$d; "
-	if _, err := fmt.Fprintf(c, "{ %s%s; } 2>&1; exit\n", find, command); err != nil {
-		return "", err
-	}
-	out, err := io.ReadAll(c)
-	return strings.TrimSpace(string(out)), err
+	return shell(ctx, g.Public, find+command)
 }

@@ -42,7 +42,7 @@ func issuer(t *testing.T) *httptest.Server {
 			_ = json.NewEncoder(w).Encode(jose.JSONWebKeySet{Keys: []jose.JSONWebKey{key.Public()}})
 		case "/sign-in":
 			now := time.Now()
-			token, err := jwt.Signed(signer).Claims(map[string]any{"iss": s.URL, "sub": "7", "email": "amy@example.com", "aud": q.Get("client_id"), "nonce": q.Get("nonce"), "iat": now.Unix(), "exp": now.Add(time.Minute).Unix()}).Serialize()
+			token, err := jwt.Signed(signer).Claims(map[string]any{"iss": s.URL, "sub": "7", "email": "amy@example.com", "aud": q.Get("client_id"), "nonce": q.Get("nonce"), "iat": now.Unix(), "exp": now.Add(time.Hour).Unix()}).Serialize()
 			if err != nil {
 				t.Error(err)
 			}

@@ -48,6 +48,7 @@ func TestTerraform(t *testing.T) {
 		`network = "` + Account + ` eu-central-1a,eu-central-1b 172.31.0.0/20,172.31.16.0/20 true default VPC security group true 1 eu-central-1.compute.internal"`,
 		`vpc = "attached true active true 2"`,
 		`access = "arn:aws:iam::` + Account + `:root"`,
+		`snapshot = "2 true 4"`,
 		`filter = false`, // the groups let nothing through to the second interface but its own group
 	}
 	says(run("apply", "-auto-approve"), append(same,
@@ -78,6 +79,7 @@ func TestTerraform(t *testing.T) {
 	for _, left := range []struct{ what, want string }{
 		{"describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped --query Reservations[].Instances[].InstanceId", ""},
 		{"describe-volumes --query Volumes[].VolumeId", ""},
+		{"describe-images --owners self --query Images[].Name", "tiny"},
 		{"describe-vpcs --query Vpcs[].IsDefault", "True"},
 		{"describe-security-groups --query SecurityGroups[].GroupName", "default"},
 		{"describe-addresses --query Addresses[].AllocationId", ""},

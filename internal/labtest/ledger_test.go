@@ -112,9 +112,6 @@ func TestVolumesLast(t *testing.T) {
 		}
 	})
 	flags := []string{"--snapshots", snapshots}
-	if os.Getenv("MICA_LOADING") != "" {
-		flags = append(flags, "--volumes-at-once")
-	}
 	err := c.raise(t, 2, time.Minute, func(s *lab.Spec) {
 		s.Shared = false
 		s.NodeFlags = map[string][]string{"h1": flags, "h2": flags}

@@ -18,8 +18,10 @@ variable "changed" {
 
 provider "aws" {
   endpoints {
+    dlm = var.endpoint
     ec2 = var.endpoint
     iam = var.endpoint
+    ssm = var.endpoint
     sts = var.endpoint
   }
   default_tags {
@@ -60,6 +62,11 @@ module "volume" {
   size   = var.changed ? 20 : 10
 }
 
+module "snapshot" {
+  source = "./snapshot"
+  keep   = var.changed ? 14 : 7
+}
+
 module "placement" {
   source   = "./placement"
   reserved = var.changed ? 2 : 1
@@ -87,6 +94,10 @@ output "instance" {
 
 output "volume" {
   value = module.volume.seen
+}
+
+output "snapshot" {
+  value = module.snapshot.seen
 }
 
 output "placement" {

@@ -42,8 +42,21 @@ resource "aws_iam_access_key" "amy" {
   user = aws_iam_user.amy.name
 }
 
+resource "aws_ssm_parameter" "image" {
+  name           = "/web/image"
+  type           = "String"
+  insecure_value = var.image
+}
+
+resource "aws_ssm_parameter" "password" {
+  name  = "/web/password"
+  type  = "SecureString"
+  value = "secret"
+}
+
 resource "aws_instance" "web" {
-  ami                  = var.image
+  ami                  = aws_ssm_parameter.image.insecure_value
+  hibernation          = true
   instance_type        = "t3.micro"
   iam_instance_profile = aws_iam_instance_profile.web.name
 }

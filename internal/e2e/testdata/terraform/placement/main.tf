@@ -3,6 +3,7 @@
 variable "reserved" {}
 
 data "aws_ami" "newest" {
+  name_regex  = "^tiny$"
   owners      = ["self"]
   most_recent = true
 }

@@ -3,6 +3,7 @@
 variable "size" {}
 
 data "aws_ami" "newest" {
+  name_regex  = "^tiny$"
   owners      = ["self"]
   most_recent = true
 }

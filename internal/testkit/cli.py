@@ -8,13 +8,19 @@ answer; a QUERY is JMESPath:
     NAME = QUERY          keep a value; there must be one
     QUERY is VALUE        text as it is, anything else as JSON
     until QUERY is VALUE  the same, and call again until it is so
+    QUERY > FILE          write the bytes of a binary value into a file
     fails CODE            the command is refused with that error
     newer ACTION          older command lines lack this action: leave it out there
+    as KEY SECRET         call with this access key
+
+The line "totp FILE" keeps the codes of the MFA device whose seed is in the file: $code0 of half a minute ago, up to $code3.
 
 Printed are the actions that were called and not refused, and with a "-" those that this
 command line lacks.
 """
+import base64
 import gc
+import hmac
 import json
 import os
 import re
@@ -32,7 +38,9 @@ from botocore import xform_name
 endpoint, script, *given = sys.argv[1:]
 values = dict(pair.split("=", 1) for pair in given)
 driver = create_clidriver()
-operations = {s: {xform_name(o, "-"): o for o in driver.session.get_service_model(s).operation_names} for s in ("ec2", "sts")}
+services = {"ec2"} | {line.split(" ")[0] for line in open(script, encoding="utf-8")} & set(driver.session.get_available_services())
+models = {s: driver.session.get_service_model(s) for s in services}
+operations = {s: {xform_name(o, "-"): o for o in m.operation_names} for s, m in models.items()}
 driver.session.create_client("ec2", endpoint_url=endpoint)  # so that forks find the models loaded
 gc.freeze()
 called = set()
@@ -42,7 +50,7 @@ class Wrong(Exception):
     pass
 
 
-def run(service, args):
+def run(service, args, key):
     """Calls the command line, and returns its exit status, output and errors. A fork of
     its own, as a driver keeps for the next command what it learnt of one's arguments."""
     with tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err:
@@ -54,6 +62,8 @@ def run(service, args):
                 signal.alarm(60)  # one that hangs ends
                 os.dup2(out.fileno(), 1)
                 os.dup2(err.fileno(), 2)
+                if key:
+                    driver.session.set_credentials(*key)
                 status = driver.main(["--endpoint-url", endpoint, "--output", "json", service, *args])
             except SystemExit as e:
                 status = e.code
@@ -77,18 +87,31 @@ def unmet(answer, claims):
             return f"{query} is {got}, want {want}"
 
 
+def totp(file):
+    seed = base64.b32decode(open(file).read())
+    for n in range(4):
+        mac = hmac.digest(seed, (int(time.time()) // 30 - 1 + n).to_bytes(8, "big"), "sha1")
+        values[f"code{n}"] = "%06d" % ((int.from_bytes(mac[mac[-1] & 15:][:4], "big") & 0x7FFFFFFF) % 10**6)
+
+
 def step(command, notes):
     fill = lambda text: string.Template(text).substitute(values)
     args = shlex.split(fill(command))
+    if args[0] == "totp":
+        return totp(args[1])
     service = args.pop(0) if args[0] in operations else "ec2"
-    kept, claims, code, patient = [], [], None, False
+    kept, files, claims, code, patient, key = [], [], [], None, False, None
     for note in notes:
         if m := re.fullmatch(r"newer (\S+)", note):
             if args[0] not in operations[service]:
-                called.add(f"-{service}:{m[1]}")
+                called.add(f"-{models[service].signing_name}:{m[1]}")
                 return
+        elif m := re.fullmatch(r"as (\S+) (\S+)", note):
+            key = fill(m[1]), fill(m[2])
         elif m := re.fullmatch(r"fails (\S+)", note):
             code = m[1]
+        elif m := re.fullmatch(r"(\w+) > (\S+)", note):
+            files.append((m[1], fill(m[2])))
         elif m := re.fullmatch(r"(\w+) = (.+)", note):
             kept.append((m[1], fill(m[2])))
         elif m := re.fullmatch(r"(until )?(.+?) is (.*)", note):
@@ -98,7 +121,7 @@ def step(command, notes):
             raise Wrong(f"do not understand {note!r}")
     deadline = time.monotonic() + 60
     while True:
-        status, out, err = run(service, args)
+        status, out, err = run(service, args, key)
         if code:
             if not status or f"({code})" not in err:
                 raise Wrong(f"want {code}, got {status}: {out}{err}")
@@ -112,11 +135,14 @@ def step(command, notes):
         if not patient or time.monotonic() > deadline:
             raise Wrong(f"{wrong}:\n{out}")
         time.sleep(0.05)
+    for query, file in files:
+        with open(file, "wb") as f:
+            f.write(base64.b64decode(jmespath.search(query, answer)))
     for name, query in kept:
         values[name] = jmespath.search(query, answer)
         if not isinstance(values[name], (str, int)):
             raise Wrong(f"{query} is {values[name]!r}:\n{out}")
-    called.add(f"{service}:{operations[service][args[0]]}")
+    called.add(f"{models[service].signing_name}:{operations[service][args[0]]}")
 
 
 steps = []
@@ -128,9 +154,12 @@ for number, line in enumerate(open(script, encoding="utf-8"), 1):
         steps[-1][2].append(text)
     else:
         steps.append((number, text, []))
+failures = []
 for number, command, notes in steps:
     try:
         step(command, notes)
     except (Wrong, KeyError, ValueError) as e:
-        sys.exit(f"{os.path.basename(script)}:{number}: {command}\n{type(e).__name__}: {e}")
+        failures.append(f"{os.path.basename(script)}:{number}: {command}\n{type(e).__name__}: {e}")
+if failures:
+    sys.exit("\n".join(failures[:30]))
 print(*sorted(called))

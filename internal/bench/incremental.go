@@ -1,0 +1,164 @@
+package main
+
+import (
+	"context"
+	crand "crypto/rand"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"time"
+
+	"github.com/klauspost/compress/zstd"
+
+	"github.com/micacloud/mica/imagestore/blocks"
+	"github.com/micacloud/mica/imagestore/repository"
+)
+
+// series is what 20 snapshots of a disk of 2 GiB took, of which 1% changed each time, in pieces of 1 MiB that compress to half.
+type series struct {
+	stored, compressed float64 // bytes
+	took, read         []time.Duration
+}
+
+func snapshotSize(ctx context.Context, _ bool) (float64, float64, error) {
+	s, err := snapshotSeries(ctx)
+	return s.stored, s.compressed, err
+}
+
+func snapshotTime(ctx context.Context, _ bool) (float64, float64, error) {
+	s, err := snapshotSeries(ctx)
+	if err != nil {
+		return 0, 0, err
+	}
+	return median(s.took), median(s.read), nil
+}
+
+func newLine(ctx context.Context, dir string) (*repository.Line, error) {
+	r, err := repository.Open(ctx, repository.Folder(dir), "")
+	if err != nil {
+		return nil, err
+	}
+	return r.Line(make([]byte, 32))
+}
+
+func snapshotSeries(ctx context.Context) (s series, err error) {
+	err = scratch(func(dir string) error {
+		disk, folder := filepath.Join(dir, "disk.qcow2"), filepath.Join(dir, "snapshots")
+		line, err := newLine(ctx, folder)
+		if err := errors.Join(err, command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", disk, "2G"), command(ctx, "qemu-img", "bitmap", "--add", disk, "changed")); err != nil {
+			return err
+		}
+		next := repository.New{Size: 2 << 30}
+		for n := range 20 {
+			next.Parent, next.Snapshot, next.Compare = next.Snapshot, fmt.Sprintf("snap-%017x", n), n > 0
+			changed := rand.Perm(2048)[:20]
+			if err := errors.Join(s.change(ctx, disk, changed), s.snapshot(ctx, disk, changed, line, next)); err != nil {
+				return err
+			}
+		}
+		return filepath.Walk(folder, func(_ string, f fs.FileInfo, err error) error {
+			if err == nil {
+				s.stored += float64(f.Size())
+			}
+			return err
+		})
+	})
+	return s, err
+}
+
+// change writes to some MiB of a disk, whose bitmap then has these alone.
+func (s *series) change(ctx context.Context, disk string, at []int) error {
+	data := make([]byte, 1<<20)
+	for page := 0; page < len(data); page += 4096 {
+		crand.Read(data[page : page+2048])
+	}
+	packer, err := zstd.NewWriter(nil)
+	if err != nil {
+		return err
+	}
+	s.compressed += float64(len(at) * len(packer.EncodeAll(data, nil)))
+	args := []string{"-f", "qcow2", "-t", "writeback", disk}
+	for _, mib := range at {
+		args = append(args, "-c", fmt.Sprintf("write -s %s.data %dM 1M", disk, mib))
+	}
+	return errors.Join(os.WriteFile(disk+".data", data, 0o600), command(ctx, "qemu-img", "bitmap", "--clear", disk, "changed"), command(ctx, "qemu-io", args...))
+}
+
+// snapshot reads what changed from QEMU, and then makes a snapshot from the same server. Neither finds it in the page cache.
+func (s *series) snapshot(ctx context.Context, disk string, changed []int, line *repository.Line, n repository.New) error {
+	socket := disk + "." + n.Snapshot
+	server := exec.CommandContext(ctx, "qemu-nbd", "--read-only", "--nocache", "--bitmap=changed", "-f", "qcow2", "-k", socket, disk)
+	if err := server.Start(); err != nil {
+		return err
+	}
+	defer func() { _ = server.Process.Kill(); _ = server.Wait() }()
+	from, err := blocks.Dial(ctx, socket, "", "changed")
+	for end := time.Now().Add(10 * time.Second); err != nil && time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+		from, err = blocks.Dial(ctx, socket, "", "changed")
+	}
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	began, buf := time.Now(), make([]byte, 1<<20)
+	for _, mib := range changed {
+		if _, err := from.ReadAt(buf, int64(mib)<<20); err != nil {
+			return err
+		}
+	}
+	s.read, began = append(s.read, time.Since(began)), time.Now()
+	_, err = line.Write(ctx, n, from)
+	s.took = append(s.took, time.Since(began))
+	return err
+}
+
+// scattered is a disk with data at the start of each GiB. It notes the most memory in use while it is read.
+type scattered struct {
+	mu   sync.Mutex
+	peak uint64
+}
+
+// Changes implements repository.Source.
+func (s *scattered) Changes(_ context.Context, off, length int64) (out []repository.Extent, err error) {
+	for at := (off + 1<<30 - 1) >> 30 << 30; at < off+length; at += 1 << 30 {
+		out = append(out, repository.Extent{Off: at, Len: 1 << 20})
+	}
+	return out, nil
+}
+
+// ReadAt implements repository.Source.
+func (s *scattered) ReadAt(p []byte, off int64) (int, error) {
+	if off%(8<<30) == 0 {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		s.peak = max(s.peak, m.HeapAlloc)
+	}
+	crand.Read(p[:64])
+	return len(p), nil
+}
+
+// snapshotMemory compares the heap during a first and a second snapshot of 1 TiB with that of 100 GiB.
+func snapshotMemory(ctx context.Context, _ bool) (ours, baseline float64, err error) {
+	var disks [2]scattered
+	for i, gib := range []int64{100, 1024} {
+		err = errors.Join(err, scratch(func(dir string) error {
+			line, err := newLine(ctx, dir)
+			for _, n := range []repository.New{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
+				if n.Size = gib << 30; err == nil {
+					_, err = line.Write(ctx, n, &disks[i])
+				}
+			}
+			return err
+		}))
+	}
+	return float64(disks[1].peak), float64(disks[0].peak), err
+}

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"context"
+	"encoding/base64"
+	"io"
+	"net"
+	"strings"
+	"time"
+)
+
+// shellData has the tiny guest run what comes to port 2323, and keep what comes to port 2324 as a program.
+const shellData = "#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\nnc -ll -p 2324 -e /bin/sh -c 'cat > /bin/diskload; chmod +x /bin/diskload' &\n"
+
+// shellGuest launches a tiny guest with that user data.
+func (c *cloud) shellGuest(ctx context.Context, params ...string) (snapshotGuest, error) {
+	ami, err := c.importGuest(ctx, "tiny")
+	if err != nil {
+		return snapshotGuest{}, err
+	}
+	i, err := c.run(ctx, append(params, "ImageId", ami, "InstanceType", "t3.nano", "UserData", base64.StdEncoding.EncodeToString([]byte(shellData)))...)
+	if err == nil {
+		i, err = c.await(ctx, i.ID, "running")
+	}
+	if err == nil {
+		err = c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "tcp", "FromPort", "2323", "ToPort", "2324", "CidrIp", "0.0.0.0/0")
+	}
+	return snapshotGuest{c, i}, err
+}
+
+func shell(ctx context.Context, address, command string) (string, error) {
+	return send(ctx, address+":2323", []byte("{ "+command+"; } 2>&1\n"))
+}
+
+// send writes to a port of a guest that may still boot, and returns the answer.
+func send(ctx context.Context, to string, data []byte) (string, error) {
+	dialer := &net.Dialer{Timeout: 10 * time.Second}
+	c, err := dialer.DialContext(ctx, "tcp", to)
+	for end := time.Now().Add(time.Minute); err != nil && time.Now().Before(end); {
+		time.Sleep(100 * time.Millisecond)
+		c, err = dialer.DialContext(ctx, "tcp", to)
+	}
+	if err != nil {
+		return "", err
+	}
+	defer c.Close()
+	_ = c.SetDeadline(time.Now().Add(2 * time.Minute))
+	if _, err := c.Write(data); err != nil {
+		return "", err
+	}
+	_ = c.(*net.TCPConn).CloseWrite()
+	out, err := io.ReadAll(c)
+	return strings.TrimSpace(string(out)), err
+}

@@ -1,0 +1,53 @@
+package e2e
+
+import (
+	"bytes"
+	"crypto/sha1"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+// TestEveryServiceByCLI calls every action of the services besides EC2 with the AWS CLI, and looks at the answers. Whoever
+// adds an action adds its command to testdata/services.txt.
+func TestEveryServiceByCLI(t *testing.T) {
+	if testing.Short() {
+		t.Skip("short") // the command line takes a moment for each command
+	}
+	m, dir := Start(t, Options{Sim: true}), t.TempDir()
+	block := bytes.Repeat([]byte{7}, 512<<10)
+	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	checksum := sha256.Sum256(block)
+
+	site := issuer(t)
+	browser := site.Client()
+	browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	signedIn, err := browser.Get(site.URL + "/sign-in?client_id=cli")
+	if err != nil {
+		t.Fatal(err)
+	}
+	signedIn.Body.Close()
+	_, token, _ := strings.Cut(strings.TrimSuffix(signedIn.Header.Get("Location"), "&state="), "id_token=")
+	refusal := m.Python(codes + `print(fails("UnauthorizedOperation", as_(sts.get_federation_token(Name="nobody")["Credentials"], "ec2").describe_vpcs).split()[-1])`)
+
+	wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, "testdata/services.txt", "account="+Account, "image="+m.ImportTiny(), "dir="+dir,
+		"checksum="+base64.StdEncoding.EncodeToString(checksum[:]), "refusal="+refusal,
+		"issuer="+site.URL, fmt.Sprintf("thumbprint=%x", sha1.Sum(site.Certificate().Raw)), "token="+token,
+		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
+		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
+	for a := range services.New(services.Deps{}).Actions() {
+		if a.Service != "ec2" && a.Name != "AddListenerCertificates" { // which cannot succeed without a service that has certificates
+			wantCalled(a.Of.Signs, a.Name)
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package testkit
+
+import (
+	_ "embed"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+//go:embed cli.py
+var cliDriver string
+
+// CLIScript runs a file of AWS CLI commands with what their answers must be: cli.py says how it is written. Values are
+// NAME=VALUE. The result fails the test for an action that no command has called with success.
+func CLIScript(t testing.TB, env []string, endpoint, script string, values ...string) (wantCalled func(service, action string)) {
+	t.Helper()
+	cmd := exec.Command(pythonWithCLI(t), append([]string{"-c", cliDriver, endpoint, script}, values...)...)
+	cmd.Env = append(env, "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	called := strings.Fields(string(out))
+	return func(service, action string) {
+		t.Helper()
+		if name := service + ":" + action; slices.Contains(called, "-"+name) {
+			t.Logf("this AWS CLI is too old for %s", name)
+		} else if !slices.Contains(called, name) {
+			t.Errorf("%s does not call %s", script, name)
+		}
+	}
+}
+
+// pythonWithCLI returns an interpreter that has the AWS CLI as a module.
+func pythonWithCLI(t testing.TB) string {
+	t.Helper()
+	NeedProgram(t, "aws")
+	for _, name := range []string{"python3", "/usr/bin/python3"} {
+		if exec.Command(name, "-c", "import awscli.clidriver, jmespath").Run() == nil {
+			return name
+		}
+	}
+	Skip(t, "needs python3 with the AWS CLI's module awscli")
+	return ""
+}
