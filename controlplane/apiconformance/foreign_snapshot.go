@@ -24,6 +24,8 @@ var foreignSnapshot = map[string][]string{
 
 	"ListSnapshotsInRecycleBin":     {"InvalidSnapshot.NotFound SnapshotId.1={private-snap}"},
 	"RestoreSnapshotFromRecycleBin": {"InvalidSnapshot.NotFound SnapshotId={private-snap}"},
+	"ListVolumesInRecycleBin":       {"InvalidVolume.NotFound VolumeId.1={vol}"},
+	"RestoreVolumeFromRecycleBin":   {"InvalidVolume.NotFound VolumeId={vol}"},
 	"ListImagesInRecycleBin":        {"InvalidAMIID.NotFound ImageId.1={ami}"},
 	"RestoreImageFromRecycleBin":    {"InvalidAMIID.NotFound ImageId={ami}"},
 }

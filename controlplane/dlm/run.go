@@ -184,7 +184,7 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 		if i := store.Instances.Get(r, v.Instance); i != nil {
 			root = i.RootVolume == v.ID
 		}
-		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !excluded(d, v.Tags, v.Type, root) {
+		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !excluded(d, v.Tags, v.Type, root) {
 			take(v.ID, v.Owned, v.Tags)
 		}
 	}

@@ -71,7 +71,7 @@ var access = map[string]string{
 	"DeleteNetworkInsightsAnalysis": "network-insights-analysis",
 
 	"CreateVolume": "+volume snapshot", "DeleteVolume": "volume", "AttachVolume": "volume instance", "DetachVolume": "volume instance", "ModifyVolume": "volume", "ModifyVolumeAttribute": "volume",
-	"DescribeVolumeAttribute": "volume", "EnableVolumeIO": "volume", "CreateReplaceRootVolumeTask": "instance snapshot image volume",
+	"DescribeVolumeAttribute": "volume", "EnableVolumeIO": "volume", "RestoreVolumeFromRecycleBin": "volume", "CreateReplaceRootVolumeTask": "instance snapshot image volume",
 	"CreateSnapshot": "+snapshot volume", "CreateSnapshots": "+snapshot instance volume", "DeleteSnapshot": "snapshot", "CopySnapshot": "+snapshot", "ModifySnapshotAttribute": "snapshot", "ResetSnapshotAttribute": "snapshot",
 	"DescribeSnapshotAttribute": "snapshot", "LockSnapshot": "snapshot", "UnlockSnapshot": "snapshot", "ModifySnapshotTier": "snapshot", "RestoreSnapshotTier": "snapshot", "RestoreSnapshotFromRecycleBin": "snapshot", "RestoreImageFromRecycleBin": "image",
 	"EnableEbsEncryptionByDefault": "", "DisableEbsEncryptionByDefault": "", "ModifyEbsDefaultKmsKeyId": "", "ResetEbsDefaultKmsKeyId": "", "EnableSnapshotBlockPublicAccess": "", "DisableSnapshotBlockPublicAccess": "",

@@ -33,6 +33,7 @@ func TestEveryActionByCLI(t *testing.T) {
 	c.profiles("web", "db")
 	c.retains(model.RetainSnapshots, "keep")
 	c.retains(model.RetainImages, "keep")
+	c.retains(model.RetainVolumes, "keep")
 	key := filepath.Join(t.TempDir(), "key.pub")
 	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
 		t.Fatal(err)

@@ -19,6 +19,8 @@ func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotFromRecycleBin", Mutates: true, Resource: "snapshot"}, restoreBinnedSnapshot)
 	wire.Handle(r, wire.Spec{Name: "ListImagesInRecycleBin", Resource: "image"}, listBinnedImages)
 	wire.Handle(r, wire.Spec{Name: "RestoreImageFromRecycleBin", Mutates: true, Resource: "image"}, restoreBinnedImage)
+	wire.Handle(r, wire.Spec{Name: "ListVolumesInRecycleBin", Resource: "volume"}, listBinnedVolumes)
+	wire.Handle(r, wire.Spec{Name: "RestoreVolumeFromRecycleBin", Mutates: true, Resource: "volume"}, restoreBinnedVolume)
 }
 
 // binListing lists the caller's things that are in the recycle bin.
@@ -46,6 +48,8 @@ var (
 		func(s *model.Snapshot) model.Owned { return s.Owned }, func(s *model.Snapshot) model.Bin { return s.Bin })
 	binnedImages = binListing("ListImagesInRecycleBin", imageKind, store.Images, func(i *model.Image) string { return i.ID },
 		func(i *model.Image) model.Owned { return i.Owned }, func(i *model.Image) model.Bin { return i.Bin })
+	binnedVolumes = binListing("ListVolumesInRecycleBin", volumeKind, store.Volumes, volumes.id,
+		func(v *model.Volume) model.Owned { return v.Owned }, func(v *model.Volume) model.Bin { return v.Bin })
 )
 
 func listBinnedSnapshots(c *action.Call, in *gen.ListSnapshotsInRecycleBinRequest) (*gen.ListSnapshotsInRecycleBinResult, error) {
@@ -111,4 +115,28 @@ func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinReques
 	next := *i
 	next.State, next.Deregistered, next.Bin = imageAvailable, time.Time{}, model.Bin{}
 	return &gen.RestoreImageFromRecycleBinResult{Return: new(true)}, store.Images.Put(c.Tx, &next)
+}
+
+func listBinnedVolumes(c *action.Call, in *gen.ListVolumesInRecycleBinRequest) (*gen.ListVolumesInRecycleBinResult, error) {
+	rows, next, err := binnedVolumes.page(c, selection{IDs: in.VolumeIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.ListVolumesInRecycleBinResult{Volumes: described(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
+		shown := toVolume(v)
+		return &gen.VolumeRecycleBinInfo{
+			VolumeId: &v.ID, VolumeType: &v.Type, State: shown.State, Size: shown.Size, Iops: shown.Iops, Throughput: shown.Throughput, AvailabilityZone: &v.Zone,
+			SnapshotId: shown.SnapshotId, CreateTime: &v.Created, RecycleBinEnterTime: &v.Bin.Entered, RecycleBinExitTime: &v.Bin.Leaves,
+		}
+	}), NextToken: next}, nil
+}
+
+func restoreBinnedVolume(c *action.Call, in *gen.RestoreVolumeFromRecycleBinRequest) (*gen.RestoreVolumeFromRecycleBinResult, error) {
+	found, err := binnedVolumes.named(c, []string{*in.VolumeId})
+	if err != nil {
+		return nil, err
+	}
+	next := *found[0]
+	next.Bin = model.Bin{}
+	return &gen.RestoreVolumeFromRecycleBinResult{Return: yes}, store.Volumes.Put(c.Tx, &next)
 }

@@ -46,6 +46,20 @@ func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return store.Snapshots.Put(tx, &next)
 }
 
+// discardVolume deletes a volume for its user, or with its instance: into the recycle bin where a rule says so.
+func discardVolume(tx *store.Tx, v *model.Volume) error {
+	kept := bin(tx, v.Owned, model.RetainVolumes, v.Tags)
+	if !kept.Holds() || v.State != model.VolumeAvailable && v.State != model.VolumeInUse {
+		return deleteVolume(tx, v)
+	}
+	next := *v
+	if v.Instance != "" {
+		next = *freeVolume(v)
+	}
+	next.Bin = kept
+	return store.Volumes.Put(tx, &next)
+}
+
 // DeregisterImage takes an image from its users. The row stays: instances name it, and it says that the image's file may
 // still be some volume's base.
 func DeregisterImage(tx *store.Tx, i *model.Image) error {
@@ -65,6 +79,11 @@ func Binned(r store.Reader) iter.Seq[string] {
 				return
 			}
 		}
+		for v := range store.Volumes.By(r, "binned", store.InBin) {
+			if !yield(v.ID) {
+				return
+			}
+		}
 		for i := range store.Images.By(r, "binned", store.InBin) {
 			if !yield(i.ID) {
 				return
@@ -81,6 +100,9 @@ func LeavesBin(r store.Reader, id string) time.Time {
 	if i := store.Images.Get(r, id); i != nil {
 		return i.Bin.Leaves
 	}
+	if v := store.Volumes.Get(r, id); v != nil {
+		return v.Bin.Leaves
+	}
 	return time.Time{}
 }
 
@@ -91,6 +113,9 @@ func EmptyBin(tx *store.Tx, id string, now time.Time) error {
 	}
 	if s := store.Snapshots.Get(tx, id); s != nil {
 		return DeleteSnapshot(tx, s)
+	}
+	if v := store.Volumes.Get(tx, id); v != nil {
+		return deleteVolume(tx, v)
 	}
 	next := *store.Images.Get(tx, id)
 	next.Bin = model.Bin{}

@@ -165,7 +165,7 @@ func dropVolumes(tx *store.Tx, i *model.Instance) error {
 	for _, v := range volumesOf(tx, i.ID) {
 		var err error
 		if v.DeleteOnTermination {
-			err = deleteVolume(tx, v)
+			err = discardVolume(tx, v)
 		} else {
 			err = store.Volumes.Put(tx, freeVolume(v))
 		}
@@ -182,7 +182,7 @@ func deleteVolume(tx *store.Tx, v *model.Volume) error {
 		return store.Volumes.Delete(tx, v.ID)
 	}
 	next := *v
-	next.State = model.VolumeDeleting
+	next.State, next.Bin = model.VolumeDeleting, model.Bin{}
 	if v.From != "" {
 		next.From, next.Leftovers = "", append(slices.Clone(v.Leftovers), v.From)
 	}

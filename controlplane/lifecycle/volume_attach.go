@@ -36,7 +36,7 @@ func DeleteVolume(tx *store.Tx, v *model.Volume) error {
 	if v.Instance != "" || v.State == model.VolumeDeleting {
 		return nil
 	}
-	return deleteVolume(tx, v)
+	return discardVolume(tx, v)
 }
 
 // AttachVolume gives an instance a volume that is available. Where there is a guest it gets the

@@ -12,6 +12,7 @@ func (b Bin) Holds() bool { return !b.Leaves.IsZero() }
 const (
 	RetainSnapshots = "EBS_SNAPSHOT"
 	RetainImages    = "EC2_IMAGE"
+	RetainVolumes   = "EBS_VOLUME"
 )
 
 // RetentionRule puts what its user deletes into the recycle bin for some days.
@@ -19,7 +20,7 @@ type RetentionRule struct {
 	ID string
 	Owned
 	Description  string
-	ResourceType string // RetainSnapshots or RetainImages
+	ResourceType string // such as RetainSnapshots
 	// Of are the tags by which it chooses: one of them is enough. None: all of the region.
 	Of      []TagPair
 	Days    int

@@ -73,6 +73,13 @@ type Volume struct {
 	Fault string `since:"2"`
 	// Change is the last ModifyVolume.
 	Change VolumeChange `since:"2"`
+	// Bin is set of one that was deleted and can be restored. For its host it is available, and it counts against quotas.
+	Bin Bin `since:"4"`
+}
+
+// OwnedBy reports whether an account has the volume in a region. One in the recycle bin is gone, for all actions but the bin's.
+func (v *Volume) OwnedBy(account, region string) bool {
+	return !v.Bin.Holds() && v.Owned.OwnedBy(account, region)
 }
 
 // Hosts are those that have something of the volume's file, or are to have it.

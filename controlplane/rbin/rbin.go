@@ -186,6 +186,9 @@ func newID() string {
 }
 
 func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleResponse, error) {
+	if *in.ResourceType == model.RetainVolumes && !c.Knows(4) {
+		return nil, store.ErrUpgrading
+	}
 	x := &model.RetentionRule{ID: newID(), Owned: model.Owned{Account: c.Account, Region: c.Region}, Description: val(in.Description), ResourceType: *in.ResourceType, Created: c.Now()}
 	var err error
 	if x.Days, err = daysOf(in.RetentionPeriod); err != nil {

@@ -191,6 +191,7 @@ var (
 			}
 			return r.SnapshotID
 		}),
+		by("binned", func(r *model.Volume) string { return binned(r.Bin) }),
 		Index[model.Volume]{Name: "gib", Keys: volumeSizes})
 	// Snapshots have an index "busy" by the hosts that make or remove them, "owner" by Key(account, region), and
 	// "shared" by the accounts that may use them besides their own.

@@ -130,7 +130,7 @@ func TestFastLaunch(t *testing.T) {
 	}
 	var id string
 	seen := map[string]bool{}
-	for _, userData := range []string{"#cloud-config\nruncmd: ['echo ran > /proof']\n", UserData("echo ran > /proof\n")} {
+	for _, userData := range []string{"#cloud-config\nssh_genkeytypes: [ed25519]\nruncmd: ['echo ran > /proof']\n", UserData("echo ran > /proof\n")} {
 		id = m.Run("--image-id", ami, "--instance-type", "t3.micro", "--key-name", "k", "--security-group-ids", group,
 			"--hibernation-options", "Configured=true", "--user-data", userData)
 		m.WaitConsole(id, "mica-fast-launch: this is "+id, patience)

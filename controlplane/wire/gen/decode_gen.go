@@ -6362,6 +6362,30 @@ func (v *ListSnapshotsInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ListVolumesInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VolumeId":
+			v.VolumeIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.VolumeIds = append(v.VolumeIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LockSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -8015,6 +8039,22 @@ func (v *RestoreSnapshotTierRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		}
 	}
 	d.Require(v.SnapshotId != nil, n, "SnapshotId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RestoreVolumeFromRecycleBinRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VolumeId":
+			v.VolumeId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.VolumeId != nil, n, "VolumeId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -10352,6 +10392,14 @@ func (v *ListSnapshotsInRecycleBinRequest) AsksDryRun() (asked, has bool) {
 func (v *ListSnapshotsInRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListVolumesInRecycleBinRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ListVolumesInRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LockSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -10728,6 +10776,14 @@ func (v *RestoreSnapshotTierRequest) AsksDryRun() (asked, has bool) {
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *RestoreSnapshotTierRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RestoreVolumeFromRecycleBinRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *RestoreVolumeFromRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RevokeSecurityGroupEgressRequest) AsksDryRun() (asked, has bool) {

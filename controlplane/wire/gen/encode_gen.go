@@ -6014,6 +6014,24 @@ func (v *ListSnapshotsInRecycleBinResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ListVolumesInRecycleBinResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Volumes != nil {
+		b = append(b, "<volumeSet>"...)
+		for _, e := range v.Volumes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</volumeSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *LockSnapshotResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -7694,6 +7712,15 @@ func (v *RestoreSnapshotTierResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *RestoreVolumeFromRecycleBinResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *RevokeSecurityGroupEgressResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8677,6 +8704,25 @@ func (v *VolumeModification) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<progress>", v.Progress)
 	b = xmlenc.Time(b, "<startTime>", v.StartTime)
 	b = xmlenc.Time(b, "<endTime>", v.EndTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VolumeRecycleBinInfo) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
+	b = xmlenc.String(b, "<volumeType>", v.VolumeType)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.Int(b, "<size>", v.Size)
+	b = xmlenc.Int(b, "<iops>", v.Iops)
+	b = xmlenc.Int(b, "<throughput>", v.Throughput)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	b = xmlenc.Time(b, "<recycleBinEnterTime>", v.RecycleBinEnterTime)
+	b = xmlenc.Time(b, "<recycleBinExitTime>", v.RecycleBinExitTime)
 	return b
 }
 

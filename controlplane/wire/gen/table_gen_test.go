@@ -301,6 +301,12 @@ var table = wiretest.Table{
 	"RestoreSnapshotFromRecycleBin": func() (query.Decodable, protocol.Output) {
 		return new(gen.RestoreSnapshotFromRecycleBinRequest), new(gen.RestoreSnapshotFromRecycleBinResult)
 	},
+	"ListVolumesInRecycleBin": func() (query.Decodable, protocol.Output) {
+		return new(gen.ListVolumesInRecycleBinRequest), new(gen.ListVolumesInRecycleBinResult)
+	},
+	"RestoreVolumeFromRecycleBin": func() (query.Decodable, protocol.Output) {
+		return new(gen.RestoreVolumeFromRecycleBinRequest), new(gen.RestoreVolumeFromRecycleBinResult)
+	},
 	"ListImagesInRecycleBin": func() (query.Decodable, protocol.Output) {
 		return new(gen.ListImagesInRecycleBinRequest), new(gen.ListImagesInRecycleBinResult)
 	},

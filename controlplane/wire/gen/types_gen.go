@@ -4513,6 +4513,20 @@ type ListSnapshotsInRecycleBinResult struct {
 	NextToken *string                   `xml:"nextToken"`
 }
 
+// ListVolumesInRecycleBinRequest is the structure of that name in the model.
+type ListVolumesInRecycleBinRequest struct {
+	VolumeIds  []string
+	DryRun     *bool
+	MaxResults *int64
+	NextToken  *string
+}
+
+// ListVolumesInRecycleBinResult is the structure of that name in the model.
+type ListVolumesInRecycleBinResult struct {
+	Volumes   []*VolumeRecycleBinInfo `xml:"volumeSet>item"`
+	NextToken *string                 `xml:"nextToken"`
+}
+
 // LockSnapshotRequest is the structure of that name in the model.
 type LockSnapshotRequest struct {
 	SnapshotId     *string
@@ -5779,6 +5793,17 @@ type RestoreSnapshotTierResult struct {
 	IsPermanentRestore *bool      `xml:"isPermanentRestore"`
 }
 
+// RestoreVolumeFromRecycleBinRequest is the structure of that name in the model.
+type RestoreVolumeFromRecycleBinRequest struct {
+	VolumeId *string
+	DryRun   *bool
+}
+
+// RestoreVolumeFromRecycleBinResult is the structure of that name in the model.
+type RestoreVolumeFromRecycleBinResult struct {
+	Return *bool `xml:"return"`
+}
+
 // RevokeSecurityGroupEgressRequest is the structure of that name in the model.
 type RevokeSecurityGroupEgressRequest struct {
 	DryRun                     *bool
@@ -6478,6 +6503,21 @@ type VolumeModification struct {
 	Progress                   *int64     `xml:"progress"`
 	StartTime                  *time.Time `xml:"startTime"`
 	EndTime                    *time.Time `xml:"endTime"`
+}
+
+// VolumeRecycleBinInfo is the structure of that name in the model.
+type VolumeRecycleBinInfo struct {
+	VolumeId            *string    `xml:"volumeId"`
+	VolumeType          *string    `xml:"volumeType"`
+	State               *string    `xml:"state"`
+	Size                *int64     `xml:"size"`
+	Iops                *int64     `xml:"iops"`
+	Throughput          *int64     `xml:"throughput"`
+	AvailabilityZone    *string    `xml:"availabilityZone"`
+	SnapshotId          *string    `xml:"snapshotId"`
+	CreateTime          *time.Time `xml:"createTime"`
+	RecycleBinEnterTime *time.Time `xml:"recycleBinEnterTime"`
+	RecycleBinExitTime  *time.Time `xml:"recycleBinExitTime"`
 }
 
 // VolumeStatusAction is the structure of that name in the model.

@@ -317,7 +317,7 @@ func (v *UpdateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 var valuesLockState = []string{"locked", "pending_unlock", "unlocked"}
 
-var valuesResourceType = []string{"EBS_SNAPSHOT", "EC2_IMAGE"}
+var valuesResourceType = []string{"EBS_SNAPSHOT", "EC2_IMAGE", "EBS_VOLUME"}
 
 var valuesRetentionPeriodUnit = []string{"DAYS"}
 

@@ -77,8 +77,8 @@ func run(actionsFile, laterFile, out string) error {
 		if err != nil {
 			return err
 		}
-		if s.name == "ec2" && laterFile != "" {
-			if err := m.addLater(laterFile); err != nil {
+		if laterFile != "" {
+			if err := m.addLater(laterFile, s.name); err != nil {
 				return err
 			}
 		}

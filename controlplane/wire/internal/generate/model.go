@@ -112,8 +112,8 @@ func load(file string) (*model, error) {
 // addLater adds what a service got after its model was published, from a file with members by
 // structure, as a model has them. A name that is not in the model is a new structure, or another shape
 // if it says its type; one such as DeregisterImageResult is what that action now answers. A Request and a Result
-// of an action that the model lacks are a new action.
-func (m *model) addLater(file string) error {
+// of an action that the model lacks are a new action. Names are EC2's unless they begin with another service's, as in rbin:ResourceType.
+func (m *model) addLater(file, service string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return err
@@ -123,6 +123,13 @@ func (m *model) addLater(file string) error {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 	for name, text := range later {
+		if !strings.Contains(name, ":") {
+			name = "ec2:" + name
+		}
+		name, ours := strings.CutPrefix(name, service+":")
+		if !ours {
+			continue
+		}
 		var whole shape
 		if json.Unmarshal(text, &whole) == nil && whole.Type != "" {
 			m.Shapes[name] = &whole

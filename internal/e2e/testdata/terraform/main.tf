@@ -21,6 +21,7 @@ provider "aws" {
     dlm = var.endpoint
     ec2 = var.endpoint
     iam = var.endpoint
+    kms = var.endpoint
     ssm = var.endpoint
     sts = var.endpoint
   }

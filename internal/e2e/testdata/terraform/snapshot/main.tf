@@ -12,10 +12,13 @@ resource "aws_ebs_snapshot" "disk" {
   tags      = { keep = var.keep }
 }
 
+resource "aws_kms_key" "copies" {}
+
 resource "aws_ebs_snapshot_copy" "disk" {
   source_snapshot_id = aws_ebs_snapshot.disk.id
   source_region      = "eu-central-1"
   encrypted          = true
+  kms_key_id         = aws_kms_key.copies.arn
   tags               = { keep = var.keep }
 }
 
