@@ -146,11 +146,8 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 		return VolumeInfo{}, err
 	}
 	if have.VirtualSize = image.Size; v.Encrypted {
-		var qcow2 struct {
-			Size int64 `json:"virtual-size"`
-		}
-		out, err := output(ctx, c.s.qemu, "info", "--force-share", "--output=json", "--image-opts", have.Opts())
-		if err = cmp.Or(err, json.Unmarshal(out, &qcow2)); err != nil {
+		qcow2, err := c.s.inspect(ctx, have.Location)
+		if err != nil {
 			return VolumeInfo{}, err
 		}
 		have.VirtualSize = qcow2.Size
@@ -184,7 +181,7 @@ func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 		case v.Encrypted:
 			return c.encrypted(ctx, image, size, v.Passphrase, from)
 		case from != nil:
-			return c.clone(ctx, image, size, c.image("base-"+cmp.Or(v.Image, v.Snapshot)), from)
+			return c.clone(ctx, image, v.SizeGiB, c.image("base-"+cmp.Or(v.Image, v.Snapshot)), from)
 		}
 		_, err = c.rbd(ctx, "create", "--size", size, image)
 		return err
@@ -231,7 +228,7 @@ func (c *cephDriver) lockBase(base string) (unlock func()) {
 }
 
 // clone makes an image that shares its blocks with a base. The first clone copies the base into Ceph.
-func (c *cephDriver) clone(ctx context.Context, image, size, base string, from []string) error {
+func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base string, from []string) error {
 	defer c.lockBase(base)()
 	_, err := c.rbd(ctx, "clone", base+"@base", image)
 	if errors.Is(err, ErrNotFound) {
@@ -251,13 +248,7 @@ func (c *cephDriver) clone(ctx context.Context, image, size, base string, from [
 	if err != nil {
 		return err
 	}
-	return c.resize(ctx, Location{Path: image, Ceph: &c.Ceph, Raw: true}, size)
-}
-
-// resize is by qemu-img, as rbd refuses the size that an image has already.
-func (c *cephDriver) resize(ctx context.Context, l Location, size string) error {
-	_, err := output(ctx, c.s.qemu, "resize", "-q", "--image-opts", l.Opts(), size)
-	return err
+	return c.s.resize(ctx, Location{Path: image, Ceph: &c.Ceph, Raw: true}, "", sizeGiB)
 }
 
 // Grow implements Driver.
@@ -268,12 +259,7 @@ func (c *cephDriver) Grow(ctx context.Context, v Spec) error {
 	}
 	defer c.s.lockVolume(v.ID)()
 	defer c.known.Delete(v.ID)
-	size := fmt.Sprintf("%dG", v.SizeGiB)
-	if !v.Encrypted {
-		return c.resize(ctx, have.Location, size)
-	}
-	object, opts := have.EncryptedOpts()
-	return c.s.Encrypted(v.Passphrase).qemuImg(ctx, "resize", "-q", "--object", object, "--image-opts", opts, size)
+	return c.s.resize(ctx, have.Location, v.Passphrase, v.SizeGiB)
 }
 
 // Delete implements Driver. Ceph refuses an image that somebody has open, and for 30 seconds one whose QEMU was killed.

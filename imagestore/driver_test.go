@@ -92,6 +92,16 @@ func conformance(t *testing.T, one, two *Store) {
 			ok(useVolume(t, a, v, origin, "read -P 0 1M 1M", "write -P 9 0 4k"))
 			ok(b.Create(ctx, v)) // what was written stays
 
+			if have, _ := a.Describe(ctx, v); have.Ceph == nil { // it had a snapshot, and then its QEMU is killed
+				args := []string{"bitmap", "--add", "--image-opts", have.Opts(), "changed"}
+				if object, opts := have.EncryptedOpts(); v.Encrypted {
+					args = []string{"bitmap", "--add", "--object", object, "--image-opts", opts, "changed"}
+				}
+				ok(one.Encrypted(v.Passphrase).qemuImg(ctx, args...))
+				if useVolume(t, a, v, "flush", "sigraise 9") == nil {
+					t.Fatal("qemu-io was not killed")
+				}
+			}
 			v.SizeGiB = 2
 			ok(errors.Join(b.Grow(ctx, v), a.Grow(ctx, v)))
 			ok(useVolume(t, a, v, "read -P 9 0 4k", "read -P 0 2047M 1M"))

@@ -153,8 +153,7 @@ func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 	if err != nil || have.VirtualSize >= int64(sizeGiB)<<30 {
 		return err
 	}
-	object, image := Opts(have.Path)
-	return e.qemuImg(ctx, "resize", "-q", "--object", object, "--image-opts", image, fmt.Sprintf("%dG", sizeGiB))
+	return e.resize(ctx, have.Location, e.passphrase, sizeGiB)
 }
 
 // Receive is the store's Receive.

@@ -7,9 +7,7 @@ import (
 	"hash/crc32"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -156,9 +154,8 @@ func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	crashpoint("grow")
-	out, err := exec.CommandContext(ctx, s.qemu, "resize", "-q", "-f", "qcow2", have.Path, strconv.Itoa(sizeGiB)+"G").CombinedOutput()
-	if err != nil {
-		return full(s.volumeDir(), fmt.Errorf("make volume %s larger: %w: %s", id, err, brief(string(out))))
+	if err := s.resize(ctx, have.Location, "", sizeGiB); err != nil {
+		return fmt.Errorf("make volume %s larger: %w", id, err)
 	}
 	return nil
 }

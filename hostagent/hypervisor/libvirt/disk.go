@@ -2,8 +2,10 @@ package libvirt
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
+	"strings"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -100,8 +102,36 @@ func shape(have libvirtxml.DomainDisk, want hypervisor.Shape) plugCall {
 		if err != nil || capacity >= size {
 			return err
 		}
+		err = l.DomainBlockResize(dom, name, size, golibvirt.DomainBlockResizeBytes)
+		if err == nil || !strings.Contains(err.Error(), "is inconsistent") {
+			return err
+		}
+		if err := (qmp{l, dom}).dropBrokenBitmaps(); err != nil {
+			return err
+		}
 		return l.DomainBlockResize(dom, name, size, golibvirt.DomainBlockResizeBytes)
 	}
+}
+
+// dropBrokenBitmaps removes those that a killed QEMU has left in a guest's disks. They tell nothing, libvirt does not know of
+// them, and QEMU resizes no disk that has one.
+func (q qmp) dropBrokenBitmaps() error {
+	var nodes []struct {
+		Name    string `json:"node-name"`
+		Bitmaps []struct {
+			Name         string
+			Inconsistent bool
+		} `json:"dirty-bitmaps"`
+	}
+	err := q.do("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
+	for _, n := range nodes {
+		for _, b := range n.Bitmaps {
+			if b.Inconsistent {
+				err = errors.Join(err, q.do("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
+			}
+		}
+	}
+	return err
 }
 
 // diskName is what a virtio disk can be called.

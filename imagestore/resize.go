@@ -1,0 +1,56 @@
+package imagestore
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+)
+
+// qcow2Info is what qemu-img tells of a volume, without its passphrase.
+type qcow2Info struct {
+	Size   int64 `json:"virtual-size"`
+	Format struct {
+		Data struct {
+			Bitmaps []struct {
+				Name  string
+				Flags []string
+			}
+		}
+	} `json:"format-specific"`
+}
+
+func (s *Store) inspect(ctx context.Context, l Location) (info qcow2Info, err error) {
+	out, err := output(ctx, s.qemu, "info", "--force-share", "--output=json", "--image-opts", l.Opts())
+	err = cmp.Or(err, json.Unmarshal(out, &info))
+	return info, err
+}
+
+// resize enlarges a volume that no guest has. A QEMU that was killed leaves its bitmaps marked as in use. They tell nothing
+// any more, and QEMU resizes no volume that has one: they go first.
+func (s *Store) resize(ctx context.Context, l Location, passphrase string, sizeGiB int) error {
+	volume := []string{"--image-opts", l.Opts()}
+	if passphrase != "" {
+		object, opts := l.EncryptedOpts()
+		volume = []string{"--object", object, "--image-opts", opts}
+	}
+	run := func(command, flag, argument string) error {
+		return s.Encrypted(passphrase).qemuImg(ctx, slices.Concat([]string{command, flag}, volume, []string{argument})...)
+	}
+	if !l.Raw {
+		info, err := s.inspect(ctx, l)
+		if err != nil {
+			return err
+		}
+		for _, b := range info.Format.Data.Bitmaps {
+			if !slices.Contains(b.Flags, "in-use") {
+				continue
+			}
+			if err := run("bitmap", "--remove", b.Name); err != nil {
+				return err
+			}
+		}
+	}
+	return run("resize", "-q", fmt.Sprintf("%dG", sizeGiB))
+}
