@@ -13,8 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/wire/gen"
 )
 
-// A volume here has all of its snapshot before a guest reads it, which is what fast restores promise. So they are on
-// as soon as they are asked for.
+// Fast restores are kept and shown. Nothing is loaded ahead: every volume of a snapshot can be used at once.
 func (a *API) registerFastRestores(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.enableFastRestores)
 	wire.Handle(r, wire.Spec{Name: "DisableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.disableFastRestores)

@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/hostagent/migrate"
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/loop"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -371,6 +372,9 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 
 // boot does what is to be done for one instance, until there is nothing to do at once.
 func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
+	if ids.Valid(ids.Template, id) {
+		return 0, nil // its guest has a loop of its own, and is no orphan to be cleared away
+	}
 	for {
 		want := a.set.boot(id)
 		if s := a.refusals.of(want); s != nil {

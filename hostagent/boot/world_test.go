@@ -46,6 +46,9 @@ type world struct {
 	diskErrs                                     map[string]error // by volume
 	served                                       map[string]bool  // interfaces that the network was last applied with
 
+	memory              string // the name of what is saved
+	saveErr, restoreErr error
+
 	ran     map[int64]bool // epochs whose guest was resumed
 	highest int64          // epoch that was started
 	resumes int
@@ -64,7 +67,7 @@ func newWorld(dir string) *world {
 // restart is a new agent process on the same host.
 func (w *world) restart() {
 	w.exec = &Executor{
-		Hypervisor: watchedHyp{w.hyp, w}, Volumes: w, Network: w, DataDir: w.dir, RunDir: w.dir,
+		Hypervisor: watchedHyp{w.hyp, w}, Memories: memories{w}, Volumes: w, Network: w, DataDir: w.dir, RunDir: w.dir,
 		Accel: hypervisor.TCG, Now: func() time.Time { return w.now }, Log: slog.New(slog.DiscardHandler),
 		HostRun: func() string { return fmt.Sprint(w.run) }, GoingDown: func(context.Context) bool { return w.down },
 	}
@@ -281,6 +284,9 @@ func (h watchedHyp) Signal(ctx context.Context, id string, epoch int64, s hyperv
 		if s == hypervisor.Resume && err == nil {
 			h.w.ran[epoch] = true
 			h.w.resumes++
+			if h.w.memory != "" {
+				h.w.violated("a guest runs beside the saved memory %s", h.w.memory)
+			}
 			for nic, t := range h.w.taps {
 				if t == TapInHost {
 					h.w.violated("resumed while %s was not attached", nic)

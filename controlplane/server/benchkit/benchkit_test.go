@@ -24,3 +24,12 @@ func TestMutations(t *testing.T) {
 		t.Logf("raw %v; ours %v: p50 x%.2f, rate x%.2f", raw, ours, float64(ours.P50)/float64(raw.P50), ours.Rate/raw.Rate)
 	}
 }
+
+// BenchmarkMutations is for a profile of the whole chain: -benchtime 50000x -cpuprofile FILE.
+func BenchmarkMutations(b *testing.B) {
+	r, err := Mutations(b.TempDir(), 256, b.N)
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.ReportMetric(r.Rate, "calls/s")
+}

@@ -424,6 +424,7 @@ func plugsDisks(t *testing.T, b *Bench) {
 	s := b.Spec(t, 4)
 	first, second, third := b.Disk(t), b.Disk(t), b.Disk(t)
 	second.Name = "vdf"
+	s.GuestAgent = true // its channel takes a slot, and none of the disks'
 	s.Disks, s.MaxDisks = append(s.Disks, first), len(s.Disks)+2
 	b.run(t, s)
 	b.Ready(t, s)
