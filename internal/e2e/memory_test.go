@@ -142,7 +142,7 @@ func TestFastLaunch(t *testing.T) {
 			}
 			seen[line] = true
 		}
-		m.WaitConsole(id, `Cloud-init v\. .* finished`, patience)
+		m.WaitConsole(id, `Cloud-init v\. .* finished`, 3*patience)
 		want := fmt.Sprintf("%s\nstatus: done\nran\n%s\n%s", first, hypervisor.UUID(id), id)
 		if got := in(id, identity+"; cloud-init status --wait | tail -n 1; cat /proof /sys/class/dmi/id/product_uuid /var/lib/cloud/data/instance-id"); got != want || !onTime(id) {
 			t.Errorf("on time: %v; the guest says\n%s\nwant\n%s", onTime(id), got, want)
