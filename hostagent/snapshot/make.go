@@ -83,7 +83,11 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 		if from.has(i) {
 			made[i], stored, err = m.one(ctx, j, func(ctx context.Context) (hypervisor.View, func(), error) { return from.open(ctx, i) })
 		}
-		j.Done(stored, err)
+		if i < len(jobs)-1 {
+			j.Done(stored, err)
+		} else { // after the backup's end: an agent that is killed before is asked for this one again, and ends it then
+			defer j.Done(stored, err)
+		}
 	}
 	late, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()

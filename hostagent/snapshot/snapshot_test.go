@@ -25,6 +25,8 @@ type guest struct {
 	began  []hypervisor.Backup
 	kept   map[string][]string // moments, and the disks that have them
 	served func()
+	away   int // so many calls of EndBackup find no hypervisor
+	ended  int
 }
 
 func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor.Backup) (name string, views []hypervisor.View, err error) {
@@ -60,6 +62,11 @@ func (g *guest) BeginBackup(ctx context.Context, _ string, _ int64, b hypervisor
 }
 
 func (g *guest) EndBackup(_ context.Context, _ string, _ int64, name string, use bool, earlier []string) (string, error) {
+	if g.away > 0 {
+		g.away--
+		return "", hypervisor.ErrUnavailable
+	}
+	g.ended++
 	g.served()
 	if !use {
 		g.forget(name)
@@ -345,5 +352,18 @@ func TestCollect(t *testing.T) {
 	}
 	if left, err := filepath.Glob(filepath.Join(b.Place.Location, "snap-*")); err != nil || len(left) > 0 {
 		t.Errorf("%v %v are left", left, err)
+	}
+}
+
+// TestBackupEndsFirst: nobody comes back to a snapshot that is done, so its backup has ended by then,
+// also if libvirtd was away for a moment.
+func TestBackupEndsFirst(t *testing.T) {
+	b := newBench(t)
+	b.guest.away = 2
+	j, _ := b.job("snap-1", "", b.path)
+	ended := 0
+	j.Done = func(int64, error) { ended = b.guest.ended }
+	if b.Make(t.Context(), running, []*Job{j}); ended != 1 {
+		t.Errorf("%d backups had ended when the snapshot was done", ended)
 	}
 }

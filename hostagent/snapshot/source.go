@@ -2,7 +2,9 @@ package snapshot
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore/repository"
@@ -94,6 +96,10 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	}
 	earlier = slices.DeleteFunc(earlier, func(checkpoint string) bool { return checkpoint == "" || checkpoint == name })
 	definition, err := m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
+	for (errors.Is(err, hypervisor.ErrUnavailable) || errors.Is(err, hypervisor.ErrPassing)) && ctx.Err() == nil { // a disk in a backup cannot be detached
+		time.Sleep(200 * time.Millisecond)
+		definition, err = m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
+	}
 	if err != nil || definition == "" {
 		return err
 	}
