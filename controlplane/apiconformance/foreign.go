@@ -44,6 +44,7 @@ var Foreign = map[string][]string{
 	"CreateKeyPair": {}, "ImportKeyPair": {}, "GetCallerIdentity": {},
 	"DescribeAccountAttributes": {}, "GetInstanceMetadataDefaults": {}, "ModifyInstanceMetadataDefaults": {}, "DescribeAvailabilityZones": {}, "DescribeRegions": {},
 	"GetSerialConsoleAccessStatus": {}, "EnableSerialConsoleAccess": {}, "DisableSerialConsoleAccess": {}, "GetInstanceTypesFromInstanceRequirements": {},
+	"EnableAllowedImagesSettings": {}, "DisableAllowedImagesSettings": {}, "GetAllowedImagesSettings": {}, "ReplaceImageCriteriaInAllowedImagesSettings": {},
 	"DescribeInstanceTopology":      {"InvalidInstanceID.NotFound InstanceId.1={i}", "InvalidPlacementGroup.Unknown GroupName.1={placement-group}"},
 	"DescribeInstanceTypeOfferings": {}, "DescribeInstanceTypes": {}, "CreatePlacementGroup": {}, "CreateCapacityReservation": {},
 
@@ -89,7 +90,7 @@ var Foreign = map[string][]string{
 	"GetEbsDefaultKmsKeyId": {}, "ResetEbsDefaultKmsKeyId": {}, "ModifyEbsDefaultKmsKeyId": {"InvalidParameterValue KmsKeyId=" + KMSKey},
 	"CopyImage":   {"InvalidAMIID.NotFound Name=mine&SourceRegion=eu-central-1&SourceImageId={ami}"},
 	"EnableImage": {"InvalidAMIID.NotFound ImageId={ami}", "AuthFailure ImageId={shared}"}, "DisableImage": {"InvalidAMIID.NotFound ImageId={ami}", "AuthFailure ImageId={shared}"},
-	"ImportImage": {"InvalidSnapshot.NotFound DiskContainer.1.SnapshotId={private-snap}"}, "ImportSnapshot": {},
+	"ImportImage": {"InvalidSnapshot.NotFound DiskContainer.1.SnapshotId={private-snap}"}, "ImportSnapshot": {"InvalidParameterValue DiskContainer.Url=https://example.com/disk.raw&Encrypted=true&KmsKeyId=" + KMSKey},
 	"DescribeImportImageTasks": {"OK Filters.1.Name=task-state&Filters.1.Value.1=active"}, "DescribeImportSnapshotTasks": {"OK Filters.1.Name=task-state&Filters.1.Value.1=active"},
 	"CancelImportTask":         {"InvalidConversionTaskId ImportTaskId=import-ami-0123456789abcdef0"}, // tasks are not among the things
 	"ExportImage":              {"InvalidAMIID.NotFound ImageId={ami}&DiskImageFormat=VMDK&S3ExportLocation.S3Bucket=x"},

@@ -58,14 +58,19 @@ func ebsDefaults(c *action.Call) model.EBSDefaults {
 	return model.EBSDefaults{}
 }
 
+// callersAccount returns a copy of the caller's account, to change a setting in.
+func callersAccount(c *action.Call) model.Account {
+	if account := store.Accounts.Get(c, c.Account); account != nil {
+		return *account
+	}
+	return model.Account{ID: c.Account, Created: c.Now()}
+}
+
 func changeEBSDefaults(c *action.Call, change func(*model.EBSDefaults)) error {
 	if !c.Knows(2) {
 		return store.ErrUpgrading
 	}
-	next := model.Account{ID: c.Account, Created: c.Now()}
-	if account := store.Accounts.Get(c, c.Account); account != nil {
-		next = *account
-	}
+	next := callersAccount(c)
 	next.EBS = maps.Clone(next.EBS)
 	if next.EBS == nil {
 		next.EBS = map[string]model.EBSDefaults{}

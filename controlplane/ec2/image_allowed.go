@@ -42,7 +42,7 @@ func changeAllowedImages(c *action.Call, change func(*model.AllowedImages)) erro
 	if !c.Knows(4) {
 		return store.ErrUpgrading
 	}
-	next, settings, all := *store.Accounts.Get(c, c.Account), allowedImages(c), map[string]model.AllowedImages{}
+	next, settings, all := callersAccount(c), allowedImages(c), map[string]model.AllowedImages{}
 	change(&settings)
 	maps.Copy(all, next.AllowedImages)
 	all[c.Region], next.AllowedImages = settings, all

@@ -25,7 +25,7 @@ func TestStandardTypes(t *testing.T) {
 	if it := types.Get("t3.nano"); it.MemoryMiB != 512 || !it.Burstable {
 		t.Errorf("t3.nano: %+v", it)
 	}
-	if n := len(types.All()); n != 7+7+7+8+8+8 {
+	if n := len(types.All()); n != 3*7+6*8 {
 		t.Errorf("%d types", n)
 	}
 }
@@ -111,7 +111,7 @@ func TestDescribeInstanceTypes(t *testing.T) {
 		params []string
 	}{
 		{"m5.large t3.micro", []string{"InstanceType.1", "t3.micro", "InstanceType.2", "m5.large"}},
-		{"c5.24xlarge m5.24xlarge r5.24xlarge", []string{"Filter.1.Name", "vcpu-info.default-vcpus", "Filter.1.Value.1", "96"}},
+		{"c5.24xlarge c5d.24xlarge m5.24xlarge m5d.24xlarge r5.24xlarge r5d.24xlarge", []string{"Filter.1.Name", "vcpu-info.default-vcpus", "Filter.1.Value.1", "96"}},
 		{"t2.micro t3.micro", []string{"Filter.1.Name", "free-tier-eligible", "Filter.1.Value.1", "true"}},
 		{"t3.nano t3a.nano", []string{"Filter.1.Name", "memory-info.size-in-mib", "Filter.1.Value.1", "512", "Filter.2.Name", "hypervisor", "Filter.2.Value.1", "nitro"}},
 		{"t3.small t3a.small", []string{"Filter.1.Name", "instance-type", "Filter.1.Value.1", "t3*.small"}},
@@ -134,7 +134,7 @@ func TestDescribeInstanceTypes(t *testing.T) {
 		}
 		params = []string{"MaxResults", "20", "NextToken", *out.NextToken}
 	}
-	if seen != 45 {
+	if seen != 69 {
 		t.Errorf("pages gave %d types", seen)
 	}
 	c.fails("InvalidInstanceType", "[m9.giant]", "DescribeInstanceTypes", "InstanceType.1", "m9.giant")
