@@ -65,6 +65,16 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, brief(string(out)))
 }
 
+// formatLUKS runs create, which writes a LUKS header. QEMU first times the hash, and gives up if a fast processor
+// is done within one tick of the kernel's accounting. That is chance, so it is tried again.
+func formatLUKS(create func() error) error {
+	for try := 1; ; try++ {
+		if err := create(); err == nil || try == 20 || !strings.Contains(err.Error(), "Unable to get accurate CPU usage") {
+			return err
+		}
+	}
+}
+
 // Create makes a volume over an image, or an empty one without a digest. One that is there already stays.
 func (e *Encrypted) Create(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
 	return e.make(ctx, id, imageDigest, sizeGiB, func(string) error { return nil })
@@ -133,7 +143,8 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 	if image.Path != "" {
 		args = append(args, "-b", image.Path, "-F", "qcow2")
 	}
-	if err := e.qemuImg(ctx, append(args, tmp.Name(), fmt.Sprintf("%dG", sizeGiB))...); err != nil {
+	args = append(args, tmp.Name(), fmt.Sprintf("%dG", sizeGiB))
+	if err := formatLUKS(func() error { return e.qemuImg(ctx, args...) }); err != nil {
 		return "", err
 	}
 	if err := fill(tmp.Name()); err != nil {

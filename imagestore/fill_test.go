@@ -49,3 +49,20 @@ func TestBackedVolumes(t *testing.T) {
 	}
 	run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 8 1M 4k", "-c", "read -P 7 1028k 1020k", "-c", "read -P 0 2M 1M", path)
 }
+
+func TestLUKSHeaderIsTriedAgain(t *testing.T) {
+	testkit.NeedProgram(t, "qemu-img")
+	s := open(t)
+	s.qemu = filepath.Join(t.TempDir(), "qemu-img")
+	const failsOnce = `#!/bin/sh
+mkdir "$0.ran" || exec qemu-img "$@"
+echo "qemu-img: Unable to get accurate CPU usage"
+exit 1
+`
+	if err := os.WriteFile(s.qemu, []byte(failsOnce), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.Encrypted("passphrase").Create(t.Context(), "vol-00000000000000001", "", 1); err != nil {
+		t.Fatal(err)
+	}
+}
