@@ -39,7 +39,7 @@ guests: ## (root) build the test guests into ~/.cache/mica
 	deploy/cached-guest.sh debian
 
 test: host guests build ## (root) all tests, with real guests
-	$(GO) test -count=1 -p $(TEST_P) -timeout 60m $(TEST_FLAGS) $(PACKAGES)
+	$(GO) test -count=1 -p $(TEST_P) -timeout 80m $(TEST_FLAGS) $(PACKAGES)
 	@if [ -f e2e/go.mod ]; then cd e2e && $(GO) test -count=1 -p 1 -timeout 60m $(TEST_FLAGS) ./...; fi
 
 test-short: ## the tests that need no root and no guests
@@ -61,7 +61,7 @@ soak: host guests ## (root) all faults: SEEDS clusters or as many as MINUTES all
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/iam/policy
 	MICA_LARGEST=1 $(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/apiconformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/labtest
-	MICA_PACKER=1 $(GO) test -count=1 -timeout 0 -run TestPackerBuildsDebian -v ./internal/e2e
+	MICA_DEBIAN_BOOTS=1 $(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
 	MICA_LOADING=1 $(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
 	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/e2e
 

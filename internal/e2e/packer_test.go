@@ -12,7 +12,7 @@ import (
 
 // Packer changes a real Debian over SSH and makes an image of it. An instance of that image boots, and has the change.
 func TestPackerBuildsDebian(t *testing.T) {
-	if os.Getenv("MICA_PACKER") == "" {
+	if os.Getenv("MICA_DEBIAN_BOOTS") == "" {
 		t.Skip("two boots of Debian are part of make soak")
 	}
 	testkit.NeedProgram(t, "packer")
