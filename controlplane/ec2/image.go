@@ -226,6 +226,7 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 		switch {
 		case apierr.Is(err, "InvalidAMIID.NotFound"):
 			unknown = append(unknown, id)
+		case apierr.Is(err, "InvalidAMIID.Unavailable"): // EC2 lists nothing for a deregistered image, and Terraform waits for that
 		case err != nil:
 			return nil, err
 		}

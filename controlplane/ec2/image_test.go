@@ -173,7 +173,9 @@ func TestDeregisteredImage(t *testing.T) {
 	ok[gen.DeregisterImageResult](c, "DeregisterImage", "ImageId", c.image)
 	c.fails("InvalidAMIID.Unavailable", c.image, "RunInstances", c.launch()...)
 	c.fails("InvalidAMIID.Unavailable", c.image, "DeregisterImage", "ImageId", c.image)
-	c.fails("InvalidAMIID.Unavailable", c.image, "DescribeImages", "ImageId.1", c.image)
+	if got := c.listed("ImageId.1", c.image); got != "" {
+		t.Errorf("a deregistered image is listed: %s", got)
+	}
 	if got := c.images(); got != "" {
 		t.Errorf("still shown: %s", got)
 	}
