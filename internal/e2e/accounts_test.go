@@ -71,7 +71,9 @@ func TestAccountsAreApart(t *testing.T) {
 func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(string, url.Values) apiconformance.Answer {
 	services := map[string]*wire.Service{}
 	for a := range registry.Actions() {
-		services[a.Name] = a.Of
+		if services[a.Name] == nil || a.Of.Name == "ec2" { // other services have a DescribeTags too
+			services[a.Name] = a.Of
+		}
 	}
 	code := regexp.MustCompile(`<Code>([^<]*)</Code>`)
 	return func(name string, form url.Values) apiconformance.Answer {

@@ -250,10 +250,13 @@ func (c *cluster) servers() (names []string) {
 func (c *cluster) ask(t testing.TB, action string, params ...string) string {
 	t.Helper()
 	said := map[string]error{}
-	until := time.Now().Add(deadline)
+	until, limit := time.Now().Add(deadline), 10*time.Second
+	if action == "CreateSnapshot" { // it answers once the host has fixed the moment, and each call makes another snapshot
+		limit = deadline
+	}
 	for try := 0; ; try++ {
 		server := c.servers()[try%3]
-		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+		ctx, cancel := context.WithTimeout(context.Background(), limit)
 		out, err := c.call(ctx, server, action, params...)
 		cancel()
 		if err == nil {
