@@ -115,6 +115,9 @@ func (c *Cluster) ReplaceAuthority(ctx context.Context, keep time.Duration) erro
 	if a := underWay(n.Stale()); a != nil && (c.cfg.CA.Next() == a.ID || c.fetchNext(ctx, a.ID) == nil) {
 		return nil
 	} // else the only server that had its key is gone, and another one takes its place
+	if a := succession(n.Stale()); a != nil && !a.Dropped.IsZero() && c.cfg.CA.Digest() == a.Old {
+		return apierr.New("IncorrectState", "this server, which leads, has not finished the last replacement yet; ask again in a moment")
+	}
 	if _, err := c.cfg.CA.MakeNext(); err != nil {
 		return err
 	}
@@ -235,8 +238,16 @@ func (c *Cluster) succeed(ctx context.Context) {
 
 func (c *Cluster) succeedOnce(ctx context.Context, a *model.Authority) error {
 	ca, m := c.cfg.CA, c.cfg.Member
+	if a != nil && ca.Next() == a.Old && ca.Digest() != a.ID {
+		// The next replacement began before this server saw the last one end.
+		if err := errors.Join(ca.Succeed(), m.Drop(a.Old)); err != nil {
+			return err
+		}
+	}
 	switch {
-	case a == nil || ca.Digest() == a.ID:
+	case a == nil || ca.Digest() != a.Old:
+		// Done here. A server that starts replays its log, and so also sees replacements that ended
+		// long ago: following one would bring a dropped authority back.
 		return m.Drop(ca.Digest())
 	case ca.Next() != a.ID:
 		if err := c.fetchNext(ctx, a.ID); err != nil {

@@ -1,0 +1,37 @@
+package cluster
+
+import (
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// TestReplayedReplacementsChangeNothing: a server that starts sees every replacement of the authority
+// in its log again. It used to fetch a dropped authority from a server that lagged, and trust it.
+func TestReplayedReplacementsChangeNothing(t *testing.T) {
+	ca := authority(t)
+	c := &Cluster{cfg: Config{CA: ca, Member: memberOf(t, ca, pki.RoleServer, "server-1"), CertificateLife: time.Hour, Log: slog.New(slog.DiscardHandler)}}
+	var log []model.Authority
+	for range 2 {
+		if _, err := ca.MakeNext(); err != nil {
+			t.Fatal(err)
+		}
+		begun := model.Authority{ID: ca.Next(), Old: ca.Digest()}
+		ended := begun
+		ended.Dropped = time.Now()
+		if err := c.succeedOnce(t.Context(), &ended); err != nil {
+			t.Fatal(err)
+		}
+		log = append(log, begun, ended)
+	}
+	newest := log[len(log)-1].ID
+	for i, row := range log {
+		// This cluster has no other servers: an attempt to ask them panics.
+		if err := c.succeedOnce(t.Context(), &row); err != nil || ca.Digest() != newest || ca.Next() != "" || c.cfg.Member.Digest() != newest {
+			t.Errorf("entry %d: authority %s, next %q, %v", i, ca.Digest(), ca.Next(), err)
+		}
+	}
+}
