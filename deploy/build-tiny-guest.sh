@@ -70,7 +70,8 @@ mv order root/modules/order
 # The disk is put together as a file, without a loop device or a mount: a kernel may refuse writes to a mounted device.
 # One FAT partition starts the guest by syslinux and by UEFI. It is of type c, not ef: an import takes a disk whose active
 # partition is an EFI system partition for one that needs UEFI, and GRUB there wants more memory than the smallest types have.
-kernel='console=ttyS0,115200n8 quiet loglevel=3 net.ifnames=0 mitigations=off random.trust_cpu=on panic=-1 tsc=reliable no_timer_check i8042.noaux ipv6.disable=1'
+# It uses one processor: under QEMU 7.2's emulation a kernel that patches its own code while another processor runs it can stand still for ever.
+kernel='nr_cpus=1 console=ttyS0,115200n8 quiet loglevel=3 net.ifnames=0 mitigations=off random.trust_cpu=on panic=-1 tsc=reliable no_timer_check i8042.noaux ipv6.disable=1'
 cat > grub.cfg <<CFG
 linux /vmlinuz $kernel
 initrd /initrd
