@@ -189,6 +189,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 	driver := newDriver(cfg, log)
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
+	base.GuestMetrics = cfg.GuestMetrics
 	return []agent.Config{base}, nil
 }
 

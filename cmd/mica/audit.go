@@ -2,10 +2,7 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -97,19 +94,7 @@ func (s *serverProcess) lookupCalls(ctx context.Context, q trail.Query) (trail.F
 func (s *serverProcess) keepCalls(ctx context.Context) {
 	s.bg.wg.Go(func() { s.journal.Run(ctx) })
 	if s.cluster != nil {
-		s.cluster.HandleServers("POST "+pathCalls, func(w http.ResponseWriter, r *http.Request) {
-			var q trail.Query
-			if err := json.NewDecoder(io.LimitReader(r.Body, 64<<10)).Decode(&q); err != nil {
-				http.Error(w, err.Error(), http.StatusBadRequest)
-				return
-			}
-			found, err := s.journal.Lookup(r.Context(), q)
-			if err != nil {
-				http.Error(w, err.Error(), http.StatusInternalServerError)
-				return
-			}
-			_ = json.NewEncoder(w).Encode(found) // a caller who left hears nothing
-		})
+		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
 	}
 	courier := &trail.Courier{DB: s.node, Servers: s.journals, Put: s.putTrail, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
 	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, courier.Run) })

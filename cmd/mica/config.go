@@ -96,6 +96,7 @@ type config struct {
 	CephUser      string        `koanf:"ceph-user"`
 	CephConfig    string        `koanf:"ceph-config"`
 	VolumesAtOnce bool          `koanf:"volumes-at-once"`
+	GuestMetrics  bool          `koanf:"guest-metrics"`
 	HostLease     time.Duration `koanf:"host-lease"`
 	ClockOffset   time.Duration `koanf:"clock-offset"`
 
@@ -182,6 +183,7 @@ func apiFlags(c *cobra.Command) {
 	f.String("metadata-tokens", "optional", "optional, or required: new instances take version 2 of the metadata service alone, unless their account or launch says otherwise")
 	f.Duration("host-lease", 30*time.Second, "how long a host may be silent before it counts as down")
 	logFlags(c)
+	metricFlags(c)
 	poolFlag(c)
 }
 
@@ -203,6 +205,12 @@ func poolFlag(c *cobra.Command) {
 	}
 }
 
+func metricFlags(c *cobra.Command) {
+	if f := c.Flags(); f.Lookup("guest-metrics") == nil {
+		f.Bool("guest-metrics", false, "measure what guests use, for CloudWatch; servers and hosts both need it")
+	}
+}
+
 func logFlags(c *cobra.Command) {
 	if f := c.Flags(); f.Lookup("log-level") == nil {
 		f.String("log-level", "info", "debug, info, warn or error")
@@ -214,6 +222,7 @@ func logFlags(c *cobra.Command) {
 func hostFlags(c *cobra.Command) {
 	f := c.Flags()
 	logFlags(c)
+	metricFlags(c)
 	poolFlag(c)
 	f.String("host-name", "", "what this host is called; no two hosts have one name (default: the machine's)")
 	f.String("host-zone", "", "zone of this host (default: the first)")

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/assembly"
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/controlplane/cloudtrail"
+	"github.com/micacloud/mica/controlplane/cloudwatch"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/consensus"
 	"github.com/micacloud/mica/controlplane/dispatch"
@@ -120,6 +121,10 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	}, func() float64 { return float64(s.dispatch.Differences()) }))
 	s.journal = s.newJournal()
 	targets := s.newTargets()
+	samples, logEvents := s.openTelemetry()
+	if cfg.GuestMetrics {
+		s.dispatch.Metrics = samples
+	}
 	parts, err := assembly.New(assembly.Config{
 		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
 		Callers: server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
@@ -127,7 +132,8 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 			Regions: s.regions(), Types: types, PublicPool: cfg.pool, Console: s.console, Variables: s.dispatch.Variables,
 			Placement: cfg.policy(), Quotas: cfg.quotas, RequireTokens: cfg.Metadata == "required",
 			ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
-		}, SSM: ssm.Deps{Publisher: cfg.AccountID}, CloudTrail: cloudtrail.Deps{Lookup: s.lookupCalls}, Events: events.Deps{Target: targets.Check}, Keys: s.keys, EBS: ebs.Deps{Command: s.dispatch.Command, Keys: s.keys}},
+		}, SSM: ssm.Deps{Publisher: cfg.AccountID}, CloudTrail: cloudtrail.Deps{Lookup: s.lookupCalls}, Events: events.Deps{Target: targets.Check}, Keys: s.keys, EBS: ebs.Deps{Command: s.dispatch.Command, Keys: s.keys},
+			CloudWatch: cloudwatch.Deps{Metrics: samples}, Logs: logEvents},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})
 	if err != nil {
@@ -159,6 +165,8 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	s.bg = bg
 	s.joinCluster(c)
 	s.keepCalls(c)
+	s.mirror(c, "/v1/peer/metrics", &samples.Mirror)
+	s.mirror(c, "/v1/peer/log-events", &logEvents.Mirror)
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
 	bg.wg.Go(func() { parts.Lead(c) })
 	bg.wg.Go(func() {

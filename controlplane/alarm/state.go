@@ -80,6 +80,7 @@ func (x *Actions) Set(ctx context.Context, tx *store.Tx, a *model.Alarm, to Stat
 		return store.Alarms.Put(tx, &next)
 	}
 	next.Turned = tx.Now()
+	next.Held, _ = held(tx, &next, tx.Now())
 	if err := store.Alarms.Put(tx, &next); err != nil {
 		return err
 	}
@@ -105,7 +106,7 @@ func (x *Actions) Repeats(a *model.Alarm) bool {
 }
 
 func (x *Actions) act(ctx context.Context, tx *store.Tx, a *model.Alarm, was string, newest *float64, again bool) error {
-	if a.Quiet {
+	if a.Quiet || a.Held != "" {
 		return nil
 	}
 	for _, arn := range a.Does(a.State) {

@@ -119,13 +119,13 @@ func (s Subject) nameless(t *testing.T) {
 // names: reading actions are those that AWS names so. Their handlers get a transaction
 // that cannot write.
 func (s Subject) names(t *testing.T) {
-	reading := []string{"Describe", "Get", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Test"}
+	reading := []string{"Describe", "Get", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test"}
 	for a := range s.Registry.Actions() {
 		reads := slices.ContainsFunc(reading, func(p string) bool { return strings.HasPrefix(a.Name, p) })
 		if a.Name == "GetSessionToken" || a.Name == "GetFederationToken" { // the first one makes the key that seals them
 			reads = false
 		}
-		if a.Name == "PutSnapshotBlock" { // the data go to a host's repository, and not into the state
+		if slices.Contains([]string{"PutSnapshotBlock", "PutMetricData", "PutLogEvents"}, a.Name) { // their data are kept outside of the state
 			reads = true
 		}
 		if reads == a.Mutates {

@@ -122,6 +122,10 @@ func TestLaws(t *testing.T) {
 				{"RequestServiceQuotaIncrease", `{"ServiceCode": "vpc", "QuotaCode": "L-F678F1CE", "DesiredValue": 50}`},
 				{"TagResource", `{"ResourceARN": "` + quotaARN + `", "Tags": [{"Key": "team", "Value": "a"}]}`},
 			},
+			"logs": {
+				{"CreateLogGroup", `{"logGroupName": "web", "tags": {"team": "a"}}`},
+				{"CreateLogStream", `{"logGroupName": "web", "logStreamName": "one"}`},
+			},
 			"cloudwatch": {
 				{"PutDashboard", "DashboardName=web&DashboardBody={}"},
 				{"PutMetricAlarm", "AlarmName=hot&Namespace=AWS/EC2&MetricName=CPUUtilization&Statistic=Average&Period=60&EvaluationPeriods=2&Threshold=80&ComparisonOperator=GreaterThanThreshold&Tags.member.1.Key=team&Tags.member.1.Value=a"},

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/autoscaling"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/consensus"
@@ -67,6 +68,8 @@ func New(c Config) (*Server, error) {
 		_, err := c.Node.ReadIndex(ctx)
 		return err
 	}
+	alarms := &alarm.Evaluator{Metrics: c.Services.CloudWatch.Metrics, Actions: new(alarm.Actions)}
+	c.Services.CloudWatch.Actions = alarms.Actions
 	s.Registry = services.New(c.Services)
 	var err error
 	if s.Front, err = server.New(c.Front, s.DB, s.Registry, c.Callers); err != nil {
@@ -79,6 +82,8 @@ func New(c Config) (*Server, error) {
 		Services: []control.Loop{
 			{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute},
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
+			{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4},
+			{Name: "gauges", Keys: control.One, Do: gauges(c.Hosts.Metrics), Rarely: 3600, Timeout: time.Minute, Backoff: [2]time.Duration{time.Minute, time.Minute}},
 			{Name: "scaling activities", Keys: control.One, Do: groups.Prune, Rarely: 600, Timeout: time.Minute},
 		},
 	}

@@ -28,32 +28,31 @@ func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarm
 	if row.Suppressor != "" {
 		names = append(slices.Clone(names), row.Suppressor)
 	}
+	seen := map[string]bool{}
 	for _, name := range names {
 		if alarm.Get(c, row.Owned, name) == nil {
 			return nil, invalid("There is no alarm %s in %s.", clip(name), c.Region)
 		}
-		if path := leads(c, row.Owned, name, row.Name, nil); path != nil {
+		if path := leads(c, row.Owned, name, row.Name, seen); path != nil {
 			return nil, invalid("The alarm would depend on itself, by way of %s.", clip(strings.Join(path, ", ")))
 		}
 	}
+	row.Children = slices.Compact(slices.Sorted(slices.Values(names)))
 	return nil, a.keep(c, row, in.Tags)
 }
 
 // leads returns how an alarm depends on another, or nil.
-func leads(c *action.Call, of model.Owned, from, to string, seen []string) []string {
+func leads(c *action.Call, of model.Owned, from, to string, seen map[string]bool) []string {
 	if from == to {
 		return []string{to}
 	}
 	a := alarm.Get(c, of, from)
-	if a == nil || a.Rule == "" || slices.Contains(seen, from) {
+	if a == nil || seen[from] {
 		return nil
 	}
-	rule, err := alarm.ParseRule(a.Rule)
-	if err != nil {
-		return nil
-	}
-	for _, name := range rule.Names {
-		if path := leads(c, of, name, to, append(seen, from)); path != nil {
+	seen[from] = true
+	for _, name := range a.Children {
+		if path := leads(c, of, name, to, seen); path != nil {
 			return append([]string{from}, path...)
 		}
 	}
@@ -67,6 +66,7 @@ func toComposite(a *model.Alarm) *cloudwatch.CompositeAlarm {
 		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: orNil(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
 	}
 	if a.Suppressor != "" {
+		out.ActionsSuppressedBy = orNil(a.Held)
 		out.ActionsSuppressor = new((&model.Alarm{Owned: a.Owned, Name: a.Suppressor}).ARN())
 		out.ActionsSuppressorWaitPeriod, out.ActionsSuppressorExtensionPeriod = new(int64(a.Wait/time.Second)), new(int64(a.Extension/time.Second))
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/alarm"
+	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -147,7 +148,7 @@ func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 		q := &a.Queries[0]
 		out.Namespace, out.MetricName, out.Dimensions = &q.Metric.Namespace, &q.Metric.Name, toDimensions(q.Metric.Dimensions)
 		out.Period, out.Unit = new(int64(q.Period)), orNil(q.Unit)
-		if extended.MatchString(q.Stat) {
+		if _, _, extended := metric.Extended(q.Stat); extended {
 			out.ExtendedStatistic = &q.Stat
 		} else {
 			out.Statistic = &q.Stat

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/alarm"
+	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire/gen/cloudwatch"
@@ -19,17 +20,15 @@ func invalid(format string, args ...any) error { return apierr.New("ValidationEr
 
 // The limits on alarms.
 const (
-	maxTags      = 50
-	maxDay       = 86400  // seconds that an alarm with periods under an hour looks back
-	maxWeek      = 604800 // and one with longer periods
-	maxOfAlarm   = 20     // queries
-	anomalyWords = "Mica has no anomaly detection: compare with a Threshold."
+	maxTags       = 50
+	maxDay        = 86400  // seconds that an alarm with periods under an hour looks back
+	maxWeek       = 604800 // and one with longer periods
+	maxOfAlarm    = 20     // queries
+	maxExpression = 2048
+	anomalyWords  = "Mica has no anomaly detection: compare with a Threshold."
 )
 
-var (
-	queryID  = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
-	extended = regexp.MustCompile(`^(p|tm|wm|tc|ts)(100|[0-9]{1,2})(\.[0-9]{1,10})?$`)
-)
+var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
 
 func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput) (*cloudwatch.PutMetricAlarmResult, error) {
 	row := model.Alarm{
@@ -46,13 +45,16 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 	if err != nil {
 		return nil, err
 	}
-	longest := 0
-	for _, q := range row.Queries {
-		longest = max(longest, q.Period)
+	request := metric.Request{Queries: row.Queries}
+	if _, err := request.Answer(c, nil); err != nil {
+		return nil, refusal(err)
 	}
+	longest := request.Period()
 	switch {
 	case in.ThresholdMetricId != nil || strings.Contains(row.Compare, "Upper") || strings.Contains(row.Compare, "Lower"):
 		return nil, invalid(anomalyWords)
+	case longest < 10:
+		return nil, invalid("An alarm's Period is 10 seconds at least.")
 	case in.Threshold == nil:
 		return nil, invalid("An alarm needs a Threshold.")
 	case math.IsNaN(row.Limit) || math.IsInf(row.Limit, 0):
@@ -115,18 +117,19 @@ func metricOf(namespace, name string, dimensions []*cloudwatch.Dimension) model.
 
 func checkStat(q model.MetricQuery) error {
 	simple := slices.Contains([]string{"SampleCount", "Average", "Sum", "Minimum", "Maximum"}, q.Stat)
+	_, _, extended := metric.Extended(q.Stat)
 	switch {
-	case !simple && !extended.MatchString(q.Stat):
+	case !simple && !extended:
 		return invalid("The statistic %q is not known. It can be SampleCount, Average, Sum, Minimum, Maximum, or such as p99, tm90, wm90, tc90 and ts90.", clip(q.Stat))
 	case !goodPeriod(q.Period):
-		return invalid("A Period is 10, 20 or 30 seconds or a multiple of 60 up to a day, and not %d.", q.Period)
+		return invalid("A Period is 1, 5, 10, 20 or 30 seconds or a multiple of 60, and not %d.", q.Period)
 	}
 	return nil
 }
 
 // goodPeriod reports whether a query may have a period of some seconds.
 func goodPeriod(p int) bool {
-	return slices.Contains([]int{10, 20, 30}, p) || p > 0 && p%60 == 0 && p <= maxDay
+	return slices.Contains([]int{1, 5, 10, 20, 30}, p) || p > 0 && p%60 == 0
 }
 
 // watchedQueries are those of an alarm with Metrics, and the one that is compared.
@@ -165,8 +168,11 @@ func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuer
 			return nil, invalid("The Id %q is not valid: it begins with a lower-case letter, and has letters, digits and underscores.", clip(q.ID))
 		case seen[q.ID]:
 			return nil, invalid("Two queries have the Id %s.", q.ID)
+		case q.Expression != "" && (x.MetricStat != nil || len(q.Expression) > maxExpression || x.Period != nil && !goodPeriod(q.Period)):
+			return nil, invalid("The query %s has an Expression: that has %d characters at most, no MetricStat beside it, and a Period as metrics have.", q.ID, maxExpression)
 		case q.Expression != "":
-			return nil, invalid("Expressions are not supported.")
+			seen[q.ID], out = true, append(out, q)
+			continue
 		case x.MetricStat == nil || x.MetricStat.Metric.MetricName == nil || x.MetricStat.Metric.Namespace == nil:
 			return nil, invalid("The query %s needs a MetricStat with the Namespace and MetricName of its Metric.", q.ID)
 		}

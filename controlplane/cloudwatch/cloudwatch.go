@@ -1,9 +1,10 @@
-// Package cloudwatch has the actions of Amazon CloudWatch: alarms and dashboards.
+// Package cloudwatch has the actions of Amazon CloudWatch: metrics, alarms and dashboards.
 package cloudwatch
 
 import (
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/alarm"
+	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen/cloudwatch"
 )
@@ -12,6 +13,8 @@ import (
 type Deps struct {
 	// Actions are what alarms may do. Register adds EC2's.
 	Actions *alarm.Actions
+	// Metrics keeps samples; nil is for tests that have none.
+	Metrics metric.Store
 }
 
 type api struct{ Deps }
@@ -21,6 +24,7 @@ func Register(r *wire.Registry[*action.Call], deps Deps) {
 	r.Add(cloudwatch.Service)
 	a := &api{deps}
 	registerDashboards(r)
+	a.registerMetrics(r)
 	a.registerAlarms(r)
 	addInstanceActions(r, deps.Actions)
 	const tags = "tag"

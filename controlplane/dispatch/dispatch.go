@@ -20,6 +20,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/internal/ids"
@@ -50,6 +51,8 @@ type Server struct {
 	SentKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
 	// Keys seal the keys of encrypted volumes. Nil: there are none.
 	Keys *seal.Keyring
+	// Metrics keeps what hosts measure. Nil: nothing does.
+	Metrics metric.Store
 
 	// Visitors takes guests' connections to the API, and Authorities says whom its clients are to
 	// trust (PEM). Nil: guests have no way there.

@@ -28,6 +28,8 @@ type Alarm struct {
 
 	// Rule is a composite alarm's, which has no queries.
 	Rule       string
+	Children   []string      // the names of the alarms in Rule, and Suppressor
+	Held       string        // why the actions of its state have not been done yet, as ActionsSuppressedBy says it
 	Suppressor string        // the name of an alarm that holds back its actions
 	Wait       time.Duration // ActionsSuppressorWaitPeriod
 	Extension  time.Duration // ActionsSuppressorExtensionPeriod

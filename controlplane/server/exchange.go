@@ -201,6 +201,9 @@ func (c *exchange) admit(ctx context.Context) error {
 		}
 		c.who.Region = c.s.cfg.Regions[0]
 	}
+	if raw, err = c.unpack(raw); err != nil {
+		return err
+	}
 	service, request, err := c.s.registry.Route(services, c.r, raw)
 	if err != nil {
 		return err

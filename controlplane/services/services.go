@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/iam"
 	"github.com/micacloud/mica/controlplane/instanceconnect"
 	"github.com/micacloud/mica/controlplane/kms"
+	"github.com/micacloud/mica/controlplane/logs"
 	"github.com/micacloud/mica/controlplane/quota"
 	"github.com/micacloud/mica/controlplane/rbin"
 	"github.com/micacloud/mica/controlplane/servicequotas"
@@ -37,6 +38,7 @@ type Deps struct {
 	CloudWatch cloudwatch.Deps
 	Events     events.Deps
 	EBS        ebs.Deps
+	Logs       logs.Events
 }
 
 // New returns a registry with all actions of all services.
@@ -53,6 +55,7 @@ func New(d Deps) *wire.Registry[*action.Call] {
 	kms.Register(r, d.Keys)
 	sts.Register(r)
 	cloudwatch.Register(r, d.CloudWatch)
+	logs.Register(r, d.Logs)
 	cloudtrail.Register(r, d.CloudTrail)
 	events.Register(r, d.Events)
 	servicequotas.Register(r, &quota.Limits{All: ec2.Quotas(), Cloud: d.EC2.Quotas})

@@ -75,8 +75,15 @@ var (
 	Dashboards = Define("dashboards", func(r *model.Dashboard) string { return r.ID }, by("account", func(r *model.Dashboard) string { return r.Account })).Since(2)
 	// Alarms are by account, region and name, and have an index "owner" by Key(account, region); their history is by account, region and time, and
 	// has an index "alarm" by the key of the alarm.
-	Alarms       = Define("alarms", func(r *model.Alarm) string { return r.ID }, by("owner", func(r *model.Alarm) string { return Key(r.Account, r.Region) })).Since(4)
+	Alarms = Define("alarms", func(r *model.Alarm) string { return r.ID }, by("owner", func(r *model.Alarm) string { return Key(r.Account, r.Region) }),
+		Index[model.Alarm]{Name: "child", Keys: func(r *model.Alarm) []string { return r.Children }}).Since(4)
 	AlarmHistory = Define("alarm_history", func(r *model.AlarmHistory) string { return r.ID }, by("alarm", func(r *model.AlarmHistory) string { return Key(r.Account, r.Region, r.Alarm) })).Since(4)
+
+	// LogGroups have a unique index "name" by Key(account, region, name), LogStreams by Key(group's ID, name).
+	LogGroups = Define("log_groups", func(r *model.LogGroup) string { return r.ID },
+		unique("name", func(r *model.LogGroup) string { return Key(r.Account, r.Region, r.Name) })).Since(4)
+	LogStreams = Define("log_streams", func(r *model.LogStream) string { return r.ID },
+		unique("name", func(r *model.LogStream) string { return Key(r.Group, r.Name) })).Since(4)
 
 	// Identities, ManagedPolicies and InstanceProfiles have a unique index "name"; see IAMName.
 	Identities = Define("identities", func(r *model.Identity) string { return r.ID },

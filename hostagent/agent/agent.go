@@ -91,6 +91,8 @@ type Config struct {
 	Blocks *blockserver.Client
 	// VolumesAtOnce says that new volumes are used before all of their snapshot is here.
 	VolumesAtOnce bool
+	// GuestMetrics says that what guests use is measured, and sent to the servers.
+	GuestMetrics bool
 
 	// Storage names what Images is on, if other hosts have it too.
 	Storage string
@@ -281,6 +283,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.transfers.loop.Run(ctx) })
 	wg.Go(func() { a.templates.loop.Run(ctx) })
 	wg.Go(func() { a.dial(ctx) })
+	wg.Go(func() { a.measure(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
 	for e := range a.cfg.Hypervisor.Events(ctx) {

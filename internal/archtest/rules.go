@@ -64,6 +64,8 @@ var Rules = []Rule{
 		Reason: "Mica runs on machines; it does not know that some are the lab's"},
 	{From: []string{"..."}, Except: []string{"controlplane/consensus/..."}, Deny: []string{"github.com/hashicorp/raft", "github.com/hashicorp/raft-wal"},
 		Reason: "raft has one importing package: its traps are handled once"},
+	{From: []string{"..."}, Except: []string{"controlplane/telemetry"}, Deny: []string{"github.com/VictoriaMetrics/..."},
+		Reason: "the engines of metrics and logs promise no stable API: one package has to follow them"},
 	{From: []string{"..."}, Except: []string{"controlplane/store/..."}, Deny: []string{"controlplane/store/tree"},
 		Reason: "how rows are kept is the store's business, and can be changed there alone"},
 	{From: []string{"..."}, Except: []string{"hostagent/hypervisor/libvirt/..."}, Deny: []string{"github.com/digitalocean/go-libvirt", "libvirt.org/go/libvirtxml"},

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/internal/testkit"
@@ -41,7 +42,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 	refusal := m.Python(codes + `print(fails("UnauthorizedOperation", as_(sts.get_federation_token(Name="nobody")["Credentials"], "ec2").describe_vpcs).split()[-1])`)
 
 	wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, "testdata/services.txt", "account="+Account, "image="+m.ImportTiny(), "dir="+dir,
-		"checksum="+base64.StdEncoding.EncodeToString(checksum[:]), "refusal="+refusal,
+		"checksum="+base64.StdEncoding.EncodeToString(checksum[:]), "refusal="+refusal, fmt.Sprint("now=", time.Now().UnixMilli()),
 		"issuer="+site.URL, fmt.Sprintf("thumbprint=%x", sha1.Sum(site.Certificate().Raw)), "token="+token,
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)

@@ -45,3 +45,19 @@ func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, erro
 	}
 	return TapAbsent, nil
 }
+
+// Traffic counts what a guest has received and sent.
+type Traffic struct{ BytesIn, BytesOut, PacketsIn, PacketsOut uint64 }
+
+// Traffic returns the counters of an interface's tap.
+func (k *Kernel) Traffic(vpcID, eniID string) (out Traffic, err error) {
+	err = k.InNamespace(vpcID, func() error {
+		link, err := netlink.LinkByName(plan.TapName(k.cfg.Prefix, eniID))
+		if err == nil && link.Attrs().Statistics != nil {
+			s := link.Attrs().Statistics // what the tap sends, the guest receives
+			out = Traffic{BytesIn: s.TxBytes, BytesOut: s.RxBytes, PacketsIn: s.TxPackets, PacketsOut: s.RxPackets}
+		}
+		return err
+	})
+	return out, err
+}

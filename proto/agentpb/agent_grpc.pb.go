@@ -29,6 +29,7 @@ const (
 	Control_Trust_FullMethodName       = "/mica.agent.v1.Control/Trust"
 	Control_Key_FullMethodName         = "/mica.agent.v1.Control/Key"
 	Control_ConnectKeys_FullMethodName = "/mica.agent.v1.Control/ConnectKeys"
+	Control_Measure_FullMethodName     = "/mica.agent.v1.Control/Measure"
 )
 
 // ControlClient is the client API for Control service.
@@ -52,6 +53,8 @@ type ControlClient interface {
 	Key(ctx context.Context, in *KeyRequest, opts ...grpc.CallOption) (*DataKey, error)
 	// ConnectKeys gives a host the SSH keys that users sent to a guest that it runs, for the minute that they are good.
 	ConnectKeys(ctx context.Context, in *ConnectKeysRequest, opts ...grpc.CallOption) (*ConnectKeysReply, error)
+	// Measure takes what a host has measured. What is sent twice counts once.
+	Measure(ctx context.Context, in *Measurements, opts ...grpc.CallOption) (*MeasureReply, error)
 }
 
 type controlClient struct {
@@ -141,6 +144,16 @@ func (c *controlClient) ConnectKeys(ctx context.Context, in *ConnectKeysRequest,
 	return out, nil
 }
 
+func (c *controlClient) Measure(ctx context.Context, in *Measurements, opts ...grpc.CallOption) (*MeasureReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(MeasureReply)
+	err := c.cc.Invoke(ctx, Control_Measure_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // ControlServer is the server API for Control service.
 // All implementations must embed UnimplementedControlServer
 // for forward compatibility.
@@ -162,6 +175,8 @@ type ControlServer interface {
 	Key(context.Context, *KeyRequest) (*DataKey, error)
 	// ConnectKeys gives a host the SSH keys that users sent to a guest that it runs, for the minute that they are good.
 	ConnectKeys(context.Context, *ConnectKeysRequest) (*ConnectKeysReply, error)
+	// Measure takes what a host has measured. What is sent twice counts once.
+	Measure(context.Context, *Measurements) (*MeasureReply, error)
 	mustEmbedUnimplementedControlServer()
 }
 
@@ -192,6 +207,9 @@ func (UnimplementedControlServer) Key(context.Context, *KeyRequest) (*DataKey, e
 }
 func (UnimplementedControlServer) ConnectKeys(context.Context, *ConnectKeysRequest) (*ConnectKeysReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method ConnectKeys not implemented")
+}
+func (UnimplementedControlServer) Measure(context.Context, *Measurements) (*MeasureReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Measure not implemented")
 }
 func (UnimplementedControlServer) mustEmbedUnimplementedControlServer() {}
 func (UnimplementedControlServer) testEmbeddedByValue()                 {}
@@ -307,6 +325,24 @@ func _Control_ConnectKeys_Handler(srv interface{}, ctx context.Context, dec func
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Control_Measure_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(Measurements)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ControlServer).Measure(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Control_Measure_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ControlServer).Measure(ctx, req.(*Measurements))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // Control_ServiceDesc is the grpc.ServiceDesc for Control service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -329,6 +365,10 @@ var Control_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ConnectKeys",
 			Handler:    _Control_ConnectKeys_Handler,
+		},
+		{
+			MethodName: "Measure",
+			Handler:    _Control_Measure_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

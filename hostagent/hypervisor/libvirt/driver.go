@@ -71,9 +71,10 @@ type Driver struct {
 	stop context.CancelFunc
 	done chan struct{}
 
-	lanes    lanes
-	groups   groups
-	freezing sync.Map // instances whose file systems this process is freezing or thawing now
+	lanes     lanes
+	groups    groups
+	measuring measuring
+	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
 
 	mu      sync.Mutex
 	subs    map[chan hypervisor.Event]struct{}

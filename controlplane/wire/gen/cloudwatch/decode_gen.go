@@ -178,6 +178,24 @@ func (v *Dimension) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DimensionFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 1, 255)
+		case "Value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 1024)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisableAlarmActionsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -232,6 +250,109 @@ func (v *GetDashboardInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricDataQueries":
+			v.MetricDataQueries = []*MetricDataQuery{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDataQuery)
+				e.DecodeQuery(d, k)
+				v.MetricDataQueries = append(v.MetricDataQueries, e)
+			}
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "ScanBy":
+			v.ScanBy = d.Enum(k, valuesScanBy)
+		case "MaxDatapoints":
+			v.MaxDatapoints = d.Int(k, 32)
+		case "LabelOptions":
+			if e := new(LabelOptions); d.Given(e, k) {
+				v.LabelOptions = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.MetricDataQueries) > 0, n, "MetricDataQueries")
+	d.Require(v.StartTime != nil, n, "StartTime")
+	d.Require(v.EndTime != nil, n, "EndTime")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMetricStatisticsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "Period":
+			v.Period = d.Int(k, 32)
+			d.InRange(k, v.Period, 1, 9223372036854775807)
+		case "Statistics":
+			v.Statistics = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesStatistic); e != nil {
+					v.Statistics = append(v.Statistics, *e)
+				}
+			}
+			d.Count(k, len(v.Statistics), 1, 5)
+		case "ExtendedStatistics":
+			v.ExtendedStatistics = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ExtendedStatistics = append(v.ExtendedStatistics, *e)
+				}
+			}
+			d.Count(k, len(v.ExtendedStatistics), 1, 10)
+		case "Unit":
+			v.Unit = d.Enum(k, valuesStandardUnit)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Namespace != nil, n, "Namespace")
+	d.Require(v.MetricName != nil, n, "MetricName")
+	d.Require(v.StartTime != nil, n, "StartTime")
+	d.Require(v.EndTime != nil, n, "EndTime")
+	d.Require(v.Period != nil, n, "Period")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *LabelOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Timezone":
+			v.Timezone = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ListDashboardsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -240,6 +361,40 @@ func (v *ListDashboardsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DashboardNamePrefix = d.Text(k)
 		case "NextToken":
 			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListMetricsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*DimensionFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(DimensionFilter)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 10)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "RecentlyActive":
+			v.RecentlyActive = d.Enum(k, valuesRecentlyActive)
+		case "IncludeLinkedAccounts":
+			v.IncludeLinkedAccounts = d.Bool(k)
+		case "OwningAccount":
+			v.OwningAccount = d.Text(k)
+			d.Length(k, v.OwningAccount, 1, 255)
 		default:
 			d.Unknown(k)
 		}
@@ -316,6 +471,56 @@ func (v *MetricDataQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Id != nil, n, "Id")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MetricDatum) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "Timestamp":
+			v.Timestamp = d.Time(k)
+		case "Value":
+			v.Value = d.Float(k)
+		case "StatisticValues":
+			if e := new(StatisticSet); d.Given(e, k) {
+				v.StatisticValues = e
+			}
+		case "Values":
+			v.Values = []float64{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Float(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+		case "Counts":
+			v.Counts = []float64{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Float(k); e != nil {
+					v.Counts = append(v.Counts, *e)
+				}
+			}
+		case "Unit":
+			v.Unit = d.Enum(k, valuesStandardUnit)
+		case "StorageResolution":
+			v.StorageResolution = d.Int(k, 32)
+			d.InRange(k, v.StorageResolution, 1, 9223372036854775807)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MetricName != nil, n, "MetricName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -525,6 +730,29 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricData":
+			v.MetricData = []*MetricDatum{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDatum)
+				e.DecodeQuery(d, k)
+				v.MetricData = append(v.MetricData, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Namespace != nil, n, "Namespace")
+	d.Require(len(v.MetricData) > 0, n, "MetricData")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SetAlarmStateInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -547,6 +775,29 @@ func (v *SetAlarmStateInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.AlarmName != nil, n, "AlarmName")
 	d.Require(v.StateValue != nil, n, "StateValue")
 	d.Require(v.StateReason != nil, n, "StateReason")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StatisticSet) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SampleCount":
+			v.SampleCount = d.Float(k)
+		case "Sum":
+			v.Sum = d.Float(k)
+		case "Minimum":
+			v.Minimum = d.Float(k)
+		case "Maximum":
+			v.Maximum = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SampleCount != nil, n, "SampleCount")
+	d.Require(v.Sum != nil, n, "Sum")
+	d.Require(v.Minimum != nil, n, "Minimum")
+	d.Require(v.Maximum != nil, n, "Maximum")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -620,6 +871,8 @@ var valuesComparisonOperator = []string{"GreaterThanOrEqualToThreshold", "Greate
 
 var valuesHistoryItemType = []string{"ConfigurationUpdate", "StateUpdate", "Action"}
 
+var valuesRecentlyActive = []string{"PT3H"}
+
 var valuesScanBy = []string{"TimestampDescending", "TimestampAscending"}
 
 var valuesStandardUnit = []string{"Seconds", "Microseconds", "Milliseconds", "Bytes", "Kilobytes", "Megabytes", "Gigabytes", "Terabytes", "Bits", "Kilobits", "Megabits", "Gigabits", "Terabits", "Percent", "Count", "Bytes/Second", "Kilobytes/Second", "Megabytes/Second", "Gigabytes/Second", "Terabytes/Second", "Bits/Second", "Kilobits/Second", "Megabits/Second", "Gigabits/Second", "Terabits/Second", "Count/Second", "None"}
@@ -677,10 +930,28 @@ func (v *GetDashboardInput) AsksDryRun() (asked, has bool) { return false, false
 func (v *GetDashboardInput) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMetricDataInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *GetMetricDataInput) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMetricStatisticsInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *GetMetricStatisticsInput) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListDashboardsInput) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *ListDashboardsInput) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListMetricsInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ListMetricsInput) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForResourceInput) AsksDryRun() (asked, has bool) { return false, false }
@@ -705,6 +976,12 @@ func (v *PutMetricAlarmInput) AsksDryRun() (asked, has bool) { return false, fal
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *PutMetricAlarmInput) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutMetricDataInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutMetricDataInput) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetAlarmStateInput) AsksDryRun() (asked, has bool) { return false, false }

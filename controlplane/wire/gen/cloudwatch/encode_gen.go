@@ -3,6 +3,9 @@
 package cloudwatch
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/micacloud/mica/controlplane/wire/document"
 	"github.com/micacloud/mica/controlplane/wire/xmlenc"
 )
@@ -176,6 +179,52 @@ func (v *DashboardValidationMessage) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *Datapoint) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Timestamp != nil {
+			w.Name("Timestamp")
+			w.Time(*v.Timestamp)
+		}
+		if v.SampleCount != nil {
+			w.Name("SampleCount")
+			w.Float(*v.SampleCount)
+		}
+		if v.Average != nil {
+			w.Name("Average")
+			w.Float(*v.Average)
+		}
+		if v.Sum != nil {
+			w.Name("Sum")
+			w.Float(*v.Sum)
+		}
+		if v.Minimum != nil {
+			w.Name("Minimum")
+			w.Float(*v.Minimum)
+		}
+		if v.Maximum != nil {
+			w.Name("Maximum")
+			w.Float(*v.Maximum)
+		}
+		if v.Unit != nil {
+			w.Name("Unit")
+			w.String(*v.Unit)
+		}
+		if v.ExtendedStatistics != nil {
+			w.Name("ExtendedStatistics")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.ExtendedStatistics)) {
+				e := v.ExtendedStatistics[k]
+				w.Name(k)
+				w.Float(e)
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *DeleteDashboardsOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
@@ -282,6 +331,54 @@ func (v *GetDashboardOutput) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *GetMetricDataOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MetricDataResults != nil {
+			w.Name("MetricDataResults")
+			w.List()
+			for _, e := range v.MetricDataResults {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+		if v.Messages != nil {
+			w.Name("Messages")
+			w.List()
+			for _, e := range v.Messages {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMetricStatisticsOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Label != nil {
+			w.Name("Label")
+			w.String(*v.Label)
+		}
+		if v.Datapoints != nil {
+			w.Name("Datapoints")
+			w.List()
+			for _, e := range v.Datapoints {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ListDashboardsOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -302,6 +399,34 @@ func (v *ListDashboardsOutput) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ListMetricsOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Metrics != nil {
+			w.Name("Metrics")
+			w.List()
+			for _, e := range v.Metrics {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+		if v.OwningAccounts != nil {
+			w.Name("OwningAccounts")
+			w.List()
+			for _, e := range v.OwningAccounts {
+				w.String(e)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ListTagsForResourceOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -312,6 +437,22 @@ func (v *ListTagsForResourceOutput) AppendDocument(w *document.Writer) {
 				e.AppendDocument(w)
 			}
 			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MessageData) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Code != nil {
+			w.Name("Code")
+			w.String(*v.Code)
+		}
+		if v.Value != nil {
+			w.Name("Value")
+			w.String(*v.Value)
 		}
 	}
 	w.EndMap()
@@ -522,6 +663,50 @@ func (v *MetricDataQuery) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *MetricDataResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Id != nil {
+			w.Name("Id")
+			w.String(*v.Id)
+		}
+		if v.Label != nil {
+			w.Name("Label")
+			w.String(*v.Label)
+		}
+		if v.Timestamps != nil {
+			w.Name("Timestamps")
+			w.List()
+			for _, e := range v.Timestamps {
+				w.Time(e)
+			}
+			w.EndList()
+		}
+		if v.Values != nil {
+			w.Name("Values")
+			w.List()
+			for _, e := range v.Values {
+				w.Float(e)
+			}
+			w.EndList()
+		}
+		if v.StatusCode != nil {
+			w.Name("StatusCode")
+			w.String(*v.StatusCode)
+		}
+		if v.Messages != nil {
+			w.Name("Messages")
+			w.List()
+			for _, e := range v.Messages {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *MetricStat) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -620,6 +805,12 @@ func (v *PutMetricAlarmResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *PutMetricDataResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *SetAlarmStateResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
@@ -703,6 +894,32 @@ func (v *DashboardValidationMessage) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<DataPath>", v.DataPath)
 	b = xmlenc.String(b, "<Message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Datapoint) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<Timestamp>", v.Timestamp)
+	b = xmlenc.Float(b, "<SampleCount>", v.SampleCount)
+	b = xmlenc.Float(b, "<Average>", v.Average)
+	b = xmlenc.Float(b, "<Sum>", v.Sum)
+	b = xmlenc.Float(b, "<Minimum>", v.Minimum)
+	b = xmlenc.Float(b, "<Maximum>", v.Maximum)
+	b = xmlenc.String(b, "<Unit>", v.Unit)
+	if v.ExtendedStatistics != nil {
+		b = append(b, "<ExtendedStatistics>"...)
+		for _, k := range slices.Sorted(maps.Keys(v.ExtendedStatistics)) {
+			e := v.ExtendedStatistics[k]
+			b = append(b, "<entry>"...)
+			b = xmlenc.Text(b, "<key>", k)
+			b = xmlenc.Float(b, "<value>", &e)
+			b = append(b, "</entry>"...)
+		}
+		b = append(b, "</ExtendedStatistics>"...)
+	}
 	return b
 }
 
@@ -798,6 +1015,51 @@ func (v *GetDashboardOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *GetMetricDataOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.MetricDataResults != nil {
+		b = append(b, "<MetricDataResults>"...)
+		for _, e := range v.MetricDataResults {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</MetricDataResults>"...)
+	}
+	b = xmlenc.String(b, "<NextToken>", v.NextToken)
+	if v.Messages != nil {
+		b = append(b, "<Messages>"...)
+		for _, e := range v.Messages {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Messages>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetMetricStatisticsOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Label>", v.Label)
+	if v.Datapoints != nil {
+		b = append(b, "<Datapoints>"...)
+		for _, e := range v.Datapoints {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Datapoints>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ListDashboardsOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -816,6 +1078,31 @@ func (v *ListDashboardsOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ListMetricsOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Metrics != nil {
+		b = append(b, "<Metrics>"...)
+		for _, e := range v.Metrics {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Metrics>"...)
+	}
+	b = xmlenc.String(b, "<NextToken>", v.NextToken)
+	if v.OwningAccounts != nil {
+		b = append(b, "<OwningAccounts>"...)
+		for _, e := range v.OwningAccounts {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</OwningAccounts>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ListTagsForResourceOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -829,6 +1116,16 @@ func (v *ListTagsForResourceOutput) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Tags>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *MessageData) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Code>", v.Code)
+	b = xmlenc.String(b, "<Value>", v.Value)
 	return b
 }
 
@@ -942,6 +1239,40 @@ func (v *MetricDataQuery) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *MetricDataResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Id>", v.Id)
+	b = xmlenc.String(b, "<Label>", v.Label)
+	if v.Timestamps != nil {
+		b = append(b, "<Timestamps>"...)
+		for _, e := range v.Timestamps {
+			b = xmlenc.Time(b, "<member>", &e)
+		}
+		b = append(b, "</Timestamps>"...)
+	}
+	if v.Values != nil {
+		b = append(b, "<Values>"...)
+		for _, e := range v.Values {
+			b = xmlenc.Float(b, "<member>", &e)
+		}
+		b = append(b, "</Values>"...)
+	}
+	b = xmlenc.String(b, "<StatusCode>", v.StatusCode)
+	if v.Messages != nil {
+		b = append(b, "<Messages>"...)
+		for _, e := range v.Messages {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Messages>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MetricStat) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1022,6 +1353,11 @@ func (v *PutCompositeAlarmResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *PutMetricAlarmResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutMetricDataResult) AppendXML(b []byte) []byte {
 	return b
 }
 

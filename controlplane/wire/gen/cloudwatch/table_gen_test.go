@@ -28,6 +28,18 @@ var table = wiretest.Table{
 	"DeleteDashboards": func() (query.Decodable, protocol.Output) {
 		return new(cloudwatch.DeleteDashboardsInput), new(cloudwatch.DeleteDashboardsOutput)
 	},
+	"PutMetricData": func() (query.Decodable, protocol.Output) {
+		return new(cloudwatch.PutMetricDataInput), new(cloudwatch.PutMetricDataResult)
+	},
+	"GetMetricData": func() (query.Decodable, protocol.Output) {
+		return new(cloudwatch.GetMetricDataInput), new(cloudwatch.GetMetricDataOutput)
+	},
+	"GetMetricStatistics": func() (query.Decodable, protocol.Output) {
+		return new(cloudwatch.GetMetricStatisticsInput), new(cloudwatch.GetMetricStatisticsOutput)
+	},
+	"ListMetrics": func() (query.Decodable, protocol.Output) {
+		return new(cloudwatch.ListMetricsInput), new(cloudwatch.ListMetricsOutput)
+	},
 	"PutMetricAlarm": func() (query.Decodable, protocol.Output) {
 		return new(cloudwatch.PutMetricAlarmInput), new(cloudwatch.PutMetricAlarmResult)
 	},

@@ -52,6 +52,18 @@ type DashboardValidationMessage struct {
 	Message  *string `xml:"Message"`
 }
 
+// Datapoint is the structure of that name in the model.
+type Datapoint struct {
+	Timestamp          *time.Time         `xml:"Timestamp"`
+	SampleCount        *float64           `xml:"SampleCount"`
+	Average            *float64           `xml:"Average"`
+	Sum                *float64           `xml:"Sum"`
+	Minimum            *float64           `xml:"Minimum"`
+	Maximum            *float64           `xml:"Maximum"`
+	Unit               *string            `xml:"Unit"`
+	ExtendedStatistics map[string]float64 `xml:"ExtendedStatistics"`
+}
+
 // DeleteAlarmsInput is the structure of that name in the model.
 type DeleteAlarmsInput struct {
 	AlarmNames []string
@@ -126,6 +138,12 @@ type Dimension struct {
 	Value *string `xml:"Value"`
 }
 
+// DimensionFilter is the structure of that name in the model.
+type DimensionFilter struct {
+	Name  *string
+	Value *string
+}
+
 // DisableAlarmActionsInput is the structure of that name in the model.
 type DisableAlarmActionsInput struct {
 	AlarmNames []string
@@ -148,6 +166,48 @@ type GetDashboardOutput struct {
 	DashboardName *string `xml:"DashboardName"`
 }
 
+// GetMetricDataInput is the structure of that name in the model.
+type GetMetricDataInput struct {
+	MetricDataQueries []*MetricDataQuery
+	StartTime         *time.Time
+	EndTime           *time.Time
+	NextToken         *string
+	ScanBy            *string
+	MaxDatapoints     *int64
+	LabelOptions      *LabelOptions
+}
+
+// GetMetricDataOutput is the structure of that name in the model.
+type GetMetricDataOutput struct {
+	MetricDataResults []*MetricDataResult `xml:"MetricDataResults>member"`
+	NextToken         *string             `xml:"NextToken"`
+	Messages          []*MessageData      `xml:"Messages>member"`
+}
+
+// GetMetricStatisticsInput is the structure of that name in the model.
+type GetMetricStatisticsInput struct {
+	Namespace          *string
+	MetricName         *string
+	Dimensions         []*Dimension
+	StartTime          *time.Time
+	EndTime            *time.Time
+	Period             *int64
+	Statistics         []string
+	ExtendedStatistics []string
+	Unit               *string
+}
+
+// GetMetricStatisticsOutput is the structure of that name in the model.
+type GetMetricStatisticsOutput struct {
+	Label      *string      `xml:"Label"`
+	Datapoints []*Datapoint `xml:"Datapoints>member"`
+}
+
+// LabelOptions is the structure of that name in the model.
+type LabelOptions struct {
+	Timezone *string
+}
+
 // ListDashboardsInput is the structure of that name in the model.
 type ListDashboardsInput struct {
 	DashboardNamePrefix *string
@@ -160,6 +220,24 @@ type ListDashboardsOutput struct {
 	NextToken        *string           `xml:"NextToken"`
 }
 
+// ListMetricsInput is the structure of that name in the model.
+type ListMetricsInput struct {
+	Namespace             *string
+	MetricName            *string
+	Dimensions            []*DimensionFilter
+	NextToken             *string
+	RecentlyActive        *string
+	IncludeLinkedAccounts *bool
+	OwningAccount         *string
+}
+
+// ListMetricsOutput is the structure of that name in the model.
+type ListMetricsOutput struct {
+	Metrics        []*Metric `xml:"Metrics>member"`
+	NextToken      *string   `xml:"NextToken"`
+	OwningAccounts []string  `xml:"OwningAccounts>member"`
+}
+
 // ListTagsForResourceInput is the structure of that name in the model.
 type ListTagsForResourceInput struct {
 	ResourceARN *string
@@ -168,6 +246,12 @@ type ListTagsForResourceInput struct {
 // ListTagsForResourceOutput is the structure of that name in the model.
 type ListTagsForResourceOutput struct {
 	Tags []*Tag `xml:"Tags>member"`
+}
+
+// MessageData is the structure of that name in the model.
+type MessageData struct {
+	Code  *string `xml:"Code"`
+	Value *string `xml:"Value"`
 }
 
 // Metric is the structure of that name in the model.
@@ -219,6 +303,29 @@ type MetricDataQuery struct {
 	ReturnData *bool       `xml:"ReturnData"`
 	Period     *int64      `xml:"Period"`
 	AccountId  *string     `xml:"AccountId"`
+}
+
+// MetricDataResult is the structure of that name in the model.
+type MetricDataResult struct {
+	Id         *string        `xml:"Id"`
+	Label      *string        `xml:"Label"`
+	Timestamps []time.Time    `xml:"Timestamps>member"`
+	Values     []float64      `xml:"Values>member"`
+	StatusCode *string        `xml:"StatusCode"`
+	Messages   []*MessageData `xml:"Messages>member"`
+}
+
+// MetricDatum is the structure of that name in the model.
+type MetricDatum struct {
+	MetricName        *string
+	Dimensions        []*Dimension
+	Timestamp         *time.Time
+	Value             *float64
+	StatisticValues   *StatisticSet
+	Values            []float64
+	Counts            []float64
+	Unit              *string
+	StorageResolution *int64
 }
 
 // MetricStat is the structure of that name in the model.
@@ -281,12 +388,26 @@ type PutMetricAlarmInput struct {
 	ThresholdMetricId                *string
 }
 
+// PutMetricDataInput is the structure of that name in the model.
+type PutMetricDataInput struct {
+	Namespace  *string
+	MetricData []*MetricDatum
+}
+
 // SetAlarmStateInput is the structure of that name in the model.
 type SetAlarmStateInput struct {
 	AlarmName       *string
 	StateValue      *string
 	StateReason     *string
 	StateReasonData *string
+}
+
+// StatisticSet is the structure of that name in the model.
+type StatisticSet struct {
+	SampleCount *float64
+	Sum         *float64
+	Minimum     *float64
+	Maximum     *float64
 }
 
 // Tag is the structure of that name in the model.
@@ -329,6 +450,9 @@ type PutCompositeAlarmResult struct{}
 
 // PutMetricAlarmResult is the answer to PutMetricAlarm, which says no more than that it succeeded.
 type PutMetricAlarmResult struct{}
+
+// PutMetricDataResult is the answer to PutMetricData, which says no more than that it succeeded.
+type PutMetricDataResult struct{}
 
 // SetAlarmStateResult is the answer to SetAlarmState, which says no more than that it succeeded.
 type SetAlarmStateResult struct{}

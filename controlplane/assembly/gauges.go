@@ -1,0 +1,51 @@
+package assembly
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/metric"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+)
+
+// gauges returns a control loop that writes, each minute, the metrics that follow from the state.
+func gauges(to metric.Store) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
+	return func(_ context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+		if to == nil {
+			return 0, nil
+		}
+		var all []metric.Series
+		minute := now.Truncate(time.Minute)
+		statusChecks(db.Stale(), func(owner model.Owned, m model.Metric, value int) {
+			all = append(all, metric.Series{Owner: owner, Metric: m, Unit: "Count", Source: "state", Samples: []metric.Sample{metric.One(minute, float64(value))}})
+		})
+		for some := range slices.Chunk(all, 10_000) {
+			if err := to.Put(some); err != nil {
+				return 0, err
+			}
+		}
+		return minute.Add(time.Minute).Sub(now), nil
+	}
+}
+
+// statusChecks are those of real guests that run. They come from here, as a host that is down reports nothing.
+func statusChecks(r store.Reader, set metric.Gauge) {
+	number := map[bool]int{true: 1}
+	for h := range store.Hosts.List(r) {
+		if h.Hypervisor == "sim" {
+			continue
+		}
+		for b := range store.Boots.By(r, "host", h.ID) {
+			i := store.Instances.Get(r, b.Instance)
+			if i == nil || b.Phase != model.PhaseRunning || lifecycle.State(r, i) != model.StateRunning {
+				continue
+			}
+			for name, failed := range map[string]bool{"_System": !h.Up, "_Instance": b.Impaired != "", "": !h.Up || b.Impaired != ""} {
+				set(i.Owned, metric.Named("AWS/EC2", "StatusCheckFailed"+name, "InstanceId", i.ID), number[failed])
+			}
+		}
+	}
+}

@@ -1,0 +1,75 @@
+package dispatch
+
+import (
+	"context"
+	"math"
+	"strings"
+	"time"
+	"unicode"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/metric"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Measure implements agentpb.ControlServer.
+func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentpb.MeasureReply, error) {
+	if err := s.prove(ctx, in.GetHostId()); err != nil {
+		return nil, err
+	}
+	if s.Metrics == nil {
+		return nil, status.Error(codes.Unimplemented, "this server keeps no metrics")
+	}
+	var out []metric.Series
+	v := s.DB.Stale()
+	for _, m := range in.Measurements {
+		at := time.UnixMilli(m.AtUnixMilli)
+		if age := time.Since(at); age > metric.MaxAge || age < -metric.MaxAhead {
+			continue
+		}
+		owner, metrics := measured(v, in.HostId, m)
+		for name, value := range m.Values {
+			if math.IsNaN(value) || math.IsInf(value, 0) || strings.ContainsFunc(name, unicode.IsControl) {
+				continue
+			}
+			for _, of := range metrics {
+				of.Name = name
+				out = append(out, metric.Series{Owner: owner, Metric: of, Unit: unitOf(name), Source: m.Of, Samples: []metric.Sample{metric.One(at, value)}})
+			}
+		}
+	}
+	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
+}
+
+// measured returns the namespaces and dimensions that a measurement counts for: none if the state does not have the thing on that host.
+func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
+	if i := store.Instances.Get(v, m.Of); i != nil {
+		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
+			return owner, nil
+		}
+		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
+		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
+			metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", store.ScalingGroups.Get(v, in.Group).Name))
+		}
+		return i.Owned, metrics
+	}
+	if volume := store.Volumes.Get(v, m.Of); volume != nil && volume.Host == host {
+		return volume.Owned, []model.Metric{metric.Named("AWS/EBS", "", "VolumeId", volume.ID)}
+	}
+	return owner, nil
+}
+
+func unitOf(name string) string {
+	switch {
+	case strings.HasSuffix(name, "Utilization"), name == "CPUSteal":
+		return "Percent"
+	case strings.HasSuffix(name, "Bytes"), name == "NetworkIn", name == "NetworkOut":
+		return "Bytes"
+	}
+	return "Count"
+}

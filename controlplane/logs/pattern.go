@@ -1,0 +1,170 @@
+package logs
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// pattern is a filter pattern: terms, or a condition on JSON.
+type pattern struct {
+	matches  func(message string) bool
+	contains []string // what every match has, which the store can look for
+}
+
+const quoted = `"(?:[^"\\]|\\.)*"|%[^%]+%`
+
+var (
+	term       = regexp.MustCompile(`([-?]?)(` + quoted + `|\S+)`)
+	comparison = regexp.MustCompile(`^\$([-\w.@\[\]]+)\s*(?:(IS NULL|IS TRUE|IS FALSE|NOT EXISTS)|(!=|<=|>=|[=<>])\s*(` + quoted + `|[^\s()&|}]+))`)
+)
+
+func parsePattern(text string) (pattern, error) {
+	switch text = strings.TrimSpace(text); {
+	case len(text) > 1024:
+		return pattern{}, errors.New("it has more than 1,024 characters")
+	case strings.HasPrefix(text, "["):
+		return pattern{}, errors.New("patterns of space-delimited fields are not supported; use terms or a %regular expression%")
+	case strings.HasPrefix(text, "{"):
+		return parseJSONPattern(text[1:])
+	case text == `" "`: // documented to match everything
+		text = ""
+	}
+	var out pattern
+	terms := map[string][]*regexp.Regexp{}
+	for _, m := range term.FindAllStringSubmatch(text, -1) {
+		word, isRegexp := unquote(m[2])
+		if !isRegexp {
+			if m[1] == "" && word != "" {
+				out.contains = append(out.contains, word)
+			}
+			word = regexp.QuoteMeta(word)
+		}
+		re, err := regexp.Compile(word)
+		if err != nil {
+			return out, err
+		}
+		terms[m[1]] = append(terms[m[1]], re)
+	}
+	out.matches = func(message string) bool {
+		some := func(sign string, found bool) bool {
+			return slices.ContainsFunc(terms[sign], func(re *regexp.Regexp) bool { return re.MatchString(message) == found })
+		}
+		if len(terms) == 1 && terms["?"] != nil { // beside other terms they are ignored
+			return some("?", true)
+		}
+		return !some("", false) && !some("-", true)
+	}
+	return out, nil
+}
+
+func unquote(s string) (text string, isRegexp bool) {
+	if n := len(s) - 1; n > 0 && s[0] == s[n] && s[0] == '%' {
+		return s[1:n], true
+	} else if n > 0 && s[0] == s[n] && s[0] == '"' {
+		return strings.NewReplacer(`\"`, `"`, `\\`, `\`).Replace(s[1:n]), false
+	}
+	return s, false
+}
+
+type condition func(document any) bool
+
+// jsonParser keeps its first error, and has no more text then.
+type jsonParser struct {
+	rest string
+	err  error
+}
+
+func parseJSONPattern(text string) (pattern, error) {
+	p := &jsonParser{rest: text}
+	holds := p.joined("||")
+	if !p.take("}") || p.rest != "" {
+		p.fail(fmt.Errorf("a closing } is expected at %.20q", p.rest))
+	}
+	return pattern{matches: func(message string) bool {
+		var document any
+		return json.Unmarshal([]byte(message), &document) == nil && holds(document)
+	}}, p.err
+}
+
+func (p *jsonParser) fail(err error) condition {
+	p.err, p.rest = cmp.Or(p.err, err), ""
+	return nil
+}
+
+func (p *jsonParser) take(s string) (found bool) {
+	p.rest, found = strings.CutPrefix(strings.TrimSpace(p.rest), s)
+	return found
+}
+
+func (p *jsonParser) joined(by string) condition {
+	var parts []condition
+	for more := true; more; more = p.take(by) {
+		if by == "||" {
+			parts = append(parts, p.joined("&&"))
+		} else {
+			parts = append(parts, p.single())
+		}
+	}
+	decides := by == "||"
+	return func(d any) bool {
+		return slices.ContainsFunc(parts, func(c condition) bool { return c(d) == decides }) == decides
+	}
+}
+
+func (p *jsonParser) single() condition {
+	if p.take("(") {
+		c := p.joined("||")
+		if !p.take(")") {
+			return p.fail(errors.New("a ) is missing"))
+		}
+		return c
+	}
+	m := comparison.FindStringSubmatch(p.rest)
+	if m == nil {
+		return p.fail(fmt.Errorf("a comparison such as $.level = error is expected at %.20q", p.rest))
+	}
+	p.rest = p.rest[len(m[0]):]
+	path, op := strings.FieldsFunc(m[1], func(r rune) bool { return strings.ContainsRune(".[]", r) }), m[2]+m[3]
+	want, isRegexp := unquote(m[4])
+	number, notNumber := strconv.ParseFloat(want, 64)
+	if !isRegexp {
+		want = "(?s)^" + strings.ReplaceAll(regexp.QuoteMeta(want), `\*`, ".*") + "$"
+	}
+	re, err := regexp.Compile(want)
+	if err != nil {
+		return p.fail(err)
+	}
+	return func(d any) bool {
+		v, found := lookUp(d, path)
+		switch n, isNumber := v.(float64); {
+		case !found:
+			return op == "NOT EXISTS"
+		case m[2] != "":
+			return op == "IS NULL" && v == nil || op == "IS TRUE" && v == true || op == "IS FALSE" && v == false
+		case isNumber && notNumber == nil && op == "!=":
+			return n != number
+		case isNumber && notNumber == nil:
+			return strings.ContainsRune(op, rune("<=>"[cmp.Compare(n, number)+1]))
+		}
+		return (op == "=" || op == "!=") && re.MatchString(fmt.Sprint(v)) == (op == "=")
+	}
+}
+
+func lookUp(v any, path []string) (_ any, found bool) {
+	for _, step := range path {
+		list, _ := v.([]any)
+		object, _ := v.(map[string]any)
+		if i, err := strconv.Atoi(step); err == nil && i >= 0 && i < len(list) {
+			v = list[i]
+		} else if v, found = object[step]; !found {
+			return nil, false
+		}
+	}
+	return v, true
+}

@@ -1,0 +1,61 @@
+package model
+
+import "time"
+
+// LogGroup is one of CloudWatch Logs. Its events are not in the state.
+type LogGroup struct {
+	ID string // random, so that a new group of the same name begins empty
+	Owned
+	Name    string
+	Created time.Time
+	Days    int // for which events are kept; 0 is for ever
+	Tags    Tags
+}
+
+// ARN is the group's, without the :* that some answers add.
+func (g *LogGroup) ARN() string {
+	return "arn:aws:logs:" + g.Region + ":" + g.Account + ":log-group:" + g.Name
+}
+
+// Oldest is the time of the oldest events that the group keeps, in milliseconds since 1970.
+func (g *LogGroup) Oldest(now time.Time) int64 {
+	if g.Days == 0 {
+		return 0
+	}
+	return now.AddDate(0, 0, -g.Days).UnixMilli()
+}
+
+// LogStream is the events of one source in a group.
+type LogStream struct {
+	ID      string // random, as a group's
+	Group   string // its ID
+	Name    string
+	Created time.Time
+}
+
+// LogEvent is a line of a stream. It is no row.
+type LogEvent struct {
+	// ID is digits that begin with At, and sort events in the order in which they are shown.
+	ID            string
+	Group, Stream string // their IDs
+	At, Ingested  int64  // milliseconds since 1970
+	Message       string
+}
+
+// LogQuery asks for the first or last events of a group in [From, To].
+type LogQuery struct {
+	Group    string
+	Streams  []string // nil is all
+	From, To int64
+	Contains []string // texts that all are in the message
+	// Beyond is the ID after which to begin, or, Backward, before which; empty is the respective end.
+	Beyond   string
+	Backward bool
+	Limit    int
+}
+
+// LogExtent is what a stream has.
+type LogExtent struct {
+	Group                        string
+	First, Last, Ingested, Bytes int64
+}

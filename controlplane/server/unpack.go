@@ -1,0 +1,26 @@
+package server
+
+import (
+	"bytes"
+	"compress/gzip"
+	"io"
+	"net/http"
+)
+
+// unpack returns a body without its compression: Amazon's clients gzip a PutMetricData of more than 10 KB. The signature is
+// of what was sent; the limits hold for what comes of it.
+func (c *exchange) unpack(raw []byte) ([]byte, error) {
+	if c.r.Header.Get("Content-Encoding") != "gzip" {
+		return raw, nil
+	}
+	z, err := gzip.NewReader(bytes.NewReader(raw))
+	if err == nil {
+		c.body.from = http.MaxBytesReader(c.w, z, c.s.cfg.MaxBody)
+		raw, err = io.ReadAll(c.body)
+	}
+	if err != nil {
+		return nil, bodyError(err, c.s.cfg.MaxBody)
+	}
+	c.r.Header.Del("Content-Encoding")
+	return raw, nil
+}

@@ -1,0 +1,86 @@
+package telemetry
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/micacloud/mica/internal/atomicfile"
+)
+
+// journal has the batches that the engine may not have written yet, each after its length and checksum.
+type journal struct {
+	dir string
+	// file is what is appended to. The others are names: of this turn, and of the one before.
+	file          *os.File
+	recent, older []string
+}
+
+// replay passes on what earlier runs left. A file ends where a batch is torn.
+func (j *journal) replay(apply func([]byte) error) error {
+	entries, err := os.ReadDir(j.dir)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		if filepath.Ext(e.Name()) != ".journal" {
+			continue
+		}
+		name := filepath.Join(j.dir, e.Name())
+		b, err := os.ReadFile(name)
+		for err == nil && len(b) > 8 {
+			n := 8 + int(binary.BigEndian.Uint32(b))
+			if n == 8 || n > len(b) || crc32.ChecksumIEEE(b[8:n]) != binary.BigEndian.Uint32(b[4:]) {
+				break
+			}
+			err, b = apply(b[8:n]), b[n:]
+		}
+		if err != nil {
+			return err
+		}
+		j.recent = append(j.recent, name)
+	}
+	return nil
+}
+
+func (j *journal) append(batch []byte, durable bool) (err error) {
+	if j.file == nil {
+		name := filepath.Join(j.dir, fmt.Sprintf("%d.journal", time.Now().UnixNano()))
+		if err := atomicfile.Write(name, nil, 0o600); err != nil {
+			return err
+		}
+		j.recent = append(j.recent, name)
+		if j.file, err = os.OpenFile(name, os.O_WRONLY|os.O_APPEND, 0); err != nil {
+			return err
+		}
+	}
+	head := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(len(batch))), crc32.ChecksumIEEE(batch))
+	if _, err = j.file.Write(append(head, batch...)); err == nil && durable {
+		err = j.file.Sync()
+	}
+	if err != nil {
+		j.end() // nothing may follow a torn batch
+	}
+	return err
+}
+
+func (j *journal) end() {
+	if j.file != nil {
+		_ = j.file.Close() // what had to be durable was synced
+		j.file = nil
+	}
+}
+
+// turn drops what was appended before the last turn.
+func (j *journal) turn() (err error) {
+	j.end()
+	for _, name := range j.older {
+		err = errors.Join(err, os.Remove(name))
+	}
+	j.older, j.recent = j.recent, nil
+	return err
+}

@@ -1,0 +1,469 @@
+// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package logs
+
+import "github.com/micacloud/mica/controlplane/wire/query"
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "kmsKeyId":
+			v.KmsKeyId = d.Text(k)
+			d.Length(k, v.KmsKeyId, 0, 256)
+		case "tags":
+			v.Tags = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.Tags[name] = *e
+				}
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		case "logGroupClass":
+			v.LogGroupClass = d.Enum(k, valuesLogGroupClass)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateLogStreamRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logStreamName":
+			v.LogStreamName = d.Text(k)
+			d.Length(k, v.LogStreamName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.LogStreamName != nil, n, "logStreamName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteLogStreamRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logStreamName":
+			v.LogStreamName = d.Text(k)
+			d.Length(k, v.LogStreamName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.LogStreamName != nil, n, "logStreamName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLogGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "accountIdentifiers":
+			v.AccountIdentifiers = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AccountIdentifiers = append(v.AccountIdentifiers, *e)
+				}
+			}
+			d.Count(k, len(v.AccountIdentifiers), 0, 20)
+		case "logGroupNamePrefix":
+			v.LogGroupNamePrefix = d.Text(k)
+			d.Length(k, v.LogGroupNamePrefix, 1, 512)
+		case "logGroupNamePattern":
+			v.LogGroupNamePattern = d.Text(k)
+			d.Length(k, v.LogGroupNamePattern, 0, 512)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 50)
+		case "includeLinkedAccounts":
+			v.IncludeLinkedAccounts = d.Bool(k)
+		case "logGroupClass":
+			v.LogGroupClass = d.Enum(k, valuesLogGroupClass)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLogStreamsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logGroupIdentifier":
+			v.LogGroupIdentifier = d.Text(k)
+			d.Length(k, v.LogGroupIdentifier, 1, 2048)
+		case "logStreamNamePrefix":
+			v.LogStreamNamePrefix = d.Text(k)
+			d.Length(k, v.LogStreamNamePrefix, 1, 512)
+		case "orderBy":
+			v.OrderBy = d.Enum(k, valuesOrderBy)
+		case "descending":
+			v.Descending = d.Bool(k)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FilterLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logGroupIdentifier":
+			v.LogGroupIdentifier = d.Text(k)
+			d.Length(k, v.LogGroupIdentifier, 1, 2048)
+		case "logStreamNames":
+			v.LogStreamNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.LogStreamNames = append(v.LogStreamNames, *e)
+				}
+			}
+			d.Count(k, len(v.LogStreamNames), 1, 100)
+		case "logStreamNamePrefix":
+			v.LogStreamNamePrefix = d.Text(k)
+			d.Length(k, v.LogStreamNamePrefix, 1, 512)
+		case "startTime":
+			v.StartTime = d.Int(k, 64)
+			d.InRange(k, v.StartTime, 0, 9223372036854775807)
+		case "endTime":
+			v.EndTime = d.Int(k, 64)
+			d.InRange(k, v.EndTime, 0, 9223372036854775807)
+		case "filterPattern":
+			v.FilterPattern = d.Text(k)
+			d.Length(k, v.FilterPattern, 0, 1024)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 10000)
+		case "interleaved":
+			v.Interleaved = d.Bool(k)
+		case "unmask":
+			v.Unmask = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logGroupIdentifier":
+			v.LogGroupIdentifier = d.Text(k)
+			d.Length(k, v.LogGroupIdentifier, 1, 2048)
+		case "logStreamName":
+			v.LogStreamName = d.Text(k)
+			d.Length(k, v.LogStreamName, 1, 512)
+		case "startTime":
+			v.StartTime = d.Int(k, 64)
+			d.InRange(k, v.StartTime, 0, 9223372036854775807)
+		case "endTime":
+			v.EndTime = d.Int(k, 64)
+			d.InRange(k, v.EndTime, 0, 9223372036854775807)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 10000)
+		case "startFromHead":
+			v.StartFromHead = d.Bool(k)
+		case "unmask":
+			v.Unmask = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogStreamName != nil, n, "logStreamName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *InputLogEvent) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "timestamp":
+			v.Timestamp = d.Int(k, 64)
+			d.InRange(k, v.Timestamp, 0, 9223372036854775807)
+		case "message":
+			v.Message = d.Text(k)
+			d.Length(k, v.Message, 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Timestamp != nil, n, "timestamp")
+	d.Require(v.Message != nil, n, "message")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "resourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 1, 1011)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "resourceArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "logStreamName":
+			v.LogStreamName = d.Text(k)
+			d.Length(k, v.LogStreamName, 1, 512)
+		case "logEvents":
+			v.LogEvents = []*InputLogEvent{}
+			for _, k := range d.Items(k, "member") {
+				e := new(InputLogEvent)
+				e.DecodeQuery(d, k)
+				v.LogEvents = append(v.LogEvents, e)
+			}
+			d.Count(k, len(v.LogEvents), 1, 10000)
+		case "sequenceToken":
+			v.SequenceToken = d.Text(k)
+			d.Length(k, v.SequenceToken, 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.LogStreamName != nil, n, "logStreamName")
+	d.Require(v.LogEvents != nil, n, "logEvents")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "retentionInDays":
+			v.RetentionInDays = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.RetentionInDays != nil, n, "retentionInDays")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "resourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 1, 1011)
+		case "tags":
+			v.Tags = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.Tags[name] = *e
+				}
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "resourceArn")
+	d.Require(v.Tags != nil, n, "tags")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "resourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 1, 1011)
+		case "tagKeys":
+			v.TagKeys = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.TagKeys = append(v.TagKeys, *e)
+				}
+			}
+			d.Count(k, len(v.TagKeys), 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "resourceArn")
+	d.Require(v.TagKeys != nil, n, "tagKeys")
+}
+
+var valuesLogGroupClass = []string{"STANDARD", "INFREQUENT_ACCESS"}
+
+var valuesOrderBy = []string{"LogStreamName", "LastEventTime"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateLogGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CreateLogGroupRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateLogStreamRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CreateLogStreamRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteLogGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteLogGroupRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteLogStreamRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteLogStreamRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteRetentionPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteRetentionPolicyRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLogGroupsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLogGroupsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLogStreamsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLogStreamsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *FilterLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *FilterLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *GetLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutRetentionPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutRetentionPolicyRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *TagResourceRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *UntagResourceRequest) Token() (token *string, has bool) { return nil, false }

@@ -1,0 +1,238 @@
+// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+// Package logs holds the generated types of Amazon CloudWatch Logs; see package gen.
+package logs
+
+// CreateLogGroupRequest is the structure of that name in the model.
+type CreateLogGroupRequest struct {
+	LogGroupName  *string
+	KmsKeyId      *string
+	Tags          map[string]string
+	LogGroupClass *string
+}
+
+// CreateLogStreamRequest is the structure of that name in the model.
+type CreateLogStreamRequest struct {
+	LogGroupName  *string
+	LogStreamName *string
+}
+
+// DeleteLogGroupRequest is the structure of that name in the model.
+type DeleteLogGroupRequest struct {
+	LogGroupName *string
+}
+
+// DeleteLogStreamRequest is the structure of that name in the model.
+type DeleteLogStreamRequest struct {
+	LogGroupName  *string
+	LogStreamName *string
+}
+
+// DeleteRetentionPolicyRequest is the structure of that name in the model.
+type DeleteRetentionPolicyRequest struct {
+	LogGroupName *string
+}
+
+// DescribeLogGroupsRequest is the structure of that name in the model.
+type DescribeLogGroupsRequest struct {
+	AccountIdentifiers    []string
+	LogGroupNamePrefix    *string
+	LogGroupNamePattern   *string
+	NextToken             *string
+	Limit                 *int64
+	IncludeLinkedAccounts *bool
+	LogGroupClass         *string
+}
+
+// DescribeLogGroupsResponse is the structure of that name in the model.
+type DescribeLogGroupsResponse struct {
+	LogGroups []*LogGroup
+	NextToken *string
+}
+
+// DescribeLogStreamsRequest is the structure of that name in the model.
+type DescribeLogStreamsRequest struct {
+	LogGroupName        *string
+	LogGroupIdentifier  *string
+	LogStreamNamePrefix *string
+	OrderBy             *string
+	Descending          *bool
+	NextToken           *string
+	Limit               *int64
+}
+
+// DescribeLogStreamsResponse is the structure of that name in the model.
+type DescribeLogStreamsResponse struct {
+	LogStreams []*LogStream
+	NextToken  *string
+}
+
+// FilterLogEventsRequest is the structure of that name in the model.
+type FilterLogEventsRequest struct {
+	LogGroupName        *string
+	LogGroupIdentifier  *string
+	LogStreamNames      []string
+	LogStreamNamePrefix *string
+	StartTime           *int64
+	EndTime             *int64
+	FilterPattern       *string
+	NextToken           *string
+	Limit               *int64
+	Interleaved         *bool
+	Unmask              *bool
+}
+
+// FilterLogEventsResponse is the structure of that name in the model.
+type FilterLogEventsResponse struct {
+	Events             []*FilteredLogEvent
+	SearchedLogStreams []*SearchedLogStream
+	NextToken          *string
+}
+
+// FilteredLogEvent is the structure of that name in the model.
+type FilteredLogEvent struct {
+	LogStreamName *string
+	Timestamp     *int64
+	Message       *string
+	IngestionTime *int64
+	EventId       *string
+}
+
+// GetLogEventsRequest is the structure of that name in the model.
+type GetLogEventsRequest struct {
+	LogGroupName       *string
+	LogGroupIdentifier *string
+	LogStreamName      *string
+	StartTime          *int64
+	EndTime            *int64
+	NextToken          *string
+	Limit              *int64
+	StartFromHead      *bool
+	Unmask             *bool
+}
+
+// GetLogEventsResponse is the structure of that name in the model.
+type GetLogEventsResponse struct {
+	Events            []*OutputLogEvent
+	NextForwardToken  *string
+	NextBackwardToken *string
+}
+
+// InputLogEvent is the structure of that name in the model.
+type InputLogEvent struct {
+	Timestamp *int64
+	Message   *string
+}
+
+// ListTagsForResourceRequest is the structure of that name in the model.
+type ListTagsForResourceRequest struct {
+	ResourceArn *string
+}
+
+// ListTagsForResourceResponse is the structure of that name in the model.
+type ListTagsForResourceResponse struct {
+	Tags map[string]string
+}
+
+// LogGroup is the structure of that name in the model.
+type LogGroup struct {
+	LogGroupName         *string
+	CreationTime         *int64
+	RetentionInDays      *int64
+	MetricFilterCount    *int64
+	Arn                  *string
+	StoredBytes          *int64
+	KmsKeyId             *string
+	DataProtectionStatus *string
+	InheritedProperties  []string
+	LogGroupClass        *string
+	LogGroupArn          *string
+}
+
+// LogStream is the structure of that name in the model.
+type LogStream struct {
+	LogStreamName       *string
+	CreationTime        *int64
+	FirstEventTimestamp *int64
+	LastEventTimestamp  *int64
+	LastIngestionTime   *int64
+	UploadSequenceToken *string
+	Arn                 *string
+	StoredBytes         *int64
+}
+
+// OutputLogEvent is the structure of that name in the model.
+type OutputLogEvent struct {
+	Timestamp     *int64
+	Message       *string
+	IngestionTime *int64
+}
+
+// PutLogEventsRequest is the structure of that name in the model.
+type PutLogEventsRequest struct {
+	LogGroupName  *string
+	LogStreamName *string
+	LogEvents     []*InputLogEvent
+	SequenceToken *string
+}
+
+// PutLogEventsResponse is the structure of that name in the model.
+type PutLogEventsResponse struct {
+	NextSequenceToken     *string
+	RejectedLogEventsInfo *RejectedLogEventsInfo
+}
+
+// PutRetentionPolicyRequest is the structure of that name in the model.
+type PutRetentionPolicyRequest struct {
+	LogGroupName    *string
+	RetentionInDays *int64
+}
+
+// RejectedLogEventsInfo is the structure of that name in the model.
+type RejectedLogEventsInfo struct {
+	TooNewLogEventStartIndex *int64
+	TooOldLogEventEndIndex   *int64
+	ExpiredLogEventEndIndex  *int64
+}
+
+// SearchedLogStream is the structure of that name in the model.
+type SearchedLogStream struct {
+	LogStreamName      *string
+	SearchedCompletely *bool
+}
+
+// TagResourceRequest is the structure of that name in the model.
+type TagResourceRequest struct {
+	ResourceArn *string
+	Tags        map[string]string
+}
+
+// UntagResourceRequest is the structure of that name in the model.
+type UntagResourceRequest struct {
+	ResourceArn *string
+	TagKeys     []string
+}
+
+// CreateLogGroupResult is the answer to CreateLogGroup, which says no more than that it succeeded.
+type CreateLogGroupResult struct{}
+
+// CreateLogStreamResult is the answer to CreateLogStream, which says no more than that it succeeded.
+type CreateLogStreamResult struct{}
+
+// DeleteLogGroupResult is the answer to DeleteLogGroup, which says no more than that it succeeded.
+type DeleteLogGroupResult struct{}
+
+// DeleteLogStreamResult is the answer to DeleteLogStream, which says no more than that it succeeded.
+type DeleteLogStreamResult struct{}
+
+// DeleteRetentionPolicyResult is the answer to DeleteRetentionPolicy, which says no more than that it succeeded.
+type DeleteRetentionPolicyResult struct{}
+
+// PutRetentionPolicyResult is the answer to PutRetentionPolicy, which says no more than that it succeeded.
+type PutRetentionPolicyResult struct{}
+
+// TagResourceResult is the answer to TagResource, which says no more than that it succeeded.
+type TagResourceResult struct{}
+
+// UntagResourceResult is the answer to UntagResource, which says no more than that it succeeded.
+type UntagResourceResult struct{}

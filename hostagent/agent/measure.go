@@ -1,0 +1,152 @@
+package agent
+
+import (
+	"context"
+	"maps"
+	"math"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// measureEvery is for processors. All else costs QEMU more, and is counted by the minute.
+	measureEvery = 10 * time.Second
+	// maxUnsent measurements wait for a server: an hour's of 200 guests.
+	maxUnsent = 100_000
+	maxSent   = 5000 // in one message
+)
+
+// meter turns counters into measurements.
+type meter struct {
+	last   map[[2]string]reading // by what is counted, and the counter's name
+	unsent []*agentpb.Measurement
+}
+
+type reading struct {
+	value uint64
+	at    time.Time
+}
+
+// grown returns by how much a counter has grown since it was last read, and in what time. Nothing is known of one that is new or began again.
+func (m *meter) grown(of, name string, value uint64) (by float64, in time.Duration, known bool) {
+	last, known := m.last[[2]string{of, name}]
+	m.last[[2]string{of, name}] = reading{value, time.Now()}
+	return float64(value - last.value), time.Since(last.at), known && value >= last.value
+}
+
+// count adds the growth of counters to values.
+func (m *meter) count(values map[string]float64, of string, counters map[string]uint64) {
+	for name, value := range counters {
+		if by, _, known := m.grown(of, name, value); known {
+			values[name] += by
+		}
+	}
+}
+
+// share sets a value to the percentage of the time of a guest's processors by which a counter has grown.
+func (m *meter) share(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
+	if by, in, known := m.grown(b.InstanceId, name, uint64(spent)); known {
+		values[name] = percent(by / float64(in) / float64(b.Vcpus))
+	}
+}
+
+// percent has two decimals: more would be noise, which takes the most room.
+func percent(share float64) float64 { return math.Round(min(max(share, 0), 1)*10000) / 100 }
+
+func (m *meter) add(of string, at time.Time, values map[string]float64) {
+	if len(values) > 0 {
+		m.unsent = append(m.unsent, &agentpb.Measurement{Of: of, AtUnixMilli: at.UnixMilli(), Values: values})
+	}
+}
+
+// measure samples guests until ctx ends. A measurement has the time at which its period began.
+func (a *Agent) measure(ctx context.Context) {
+	h, ok := a.cfg.Hypervisor.(hypervisor.Meter)
+	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
+		return
+	}
+	m := &meter{last: map[[2]string]reading{}}
+	for minute := time.Now().Truncate(time.Minute); ; {
+		began := time.Now().Truncate(measureEvery)
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(time.Until(began.Add(measureEvery))):
+		}
+		next := began.Add(measureEvery).Truncate(time.Minute)
+		var boots []*agentpb.Boot
+		a.set.each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
+		for _, b := range boots {
+			if a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
+				continue
+			}
+			ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+			if used, err := h.CPUTime(ctx, b.InstanceId); err == nil { // a guest that cannot be asked has a gap
+				values := map[string]float64{}
+				m.share(values, b, "CPUUtilization", used)
+				m.add(b.InstanceId, began, values)
+				if isNew := len(values) == 0; isNew || !next.Equal(minute) {
+					a.measureMinute(ctx, h, m, b, minute, !isNew)
+				}
+			}
+			cancel()
+		}
+		minute = next
+		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
+		a.sendMeasurements(ctx, m)
+	}
+}
+
+// measureMinute reads a guest's counters. Unless the minute is over it only notes where they stand.
+func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter, b *agentpb.Boot, minute time.Time, over bool) {
+	values := map[string]float64{}
+	for _, i := range b.Interfaces {
+		if t, err := a.cfg.Kernel.Traffic(i.VpcId, i.Id); err == nil {
+			m.count(values, i.Id, map[string]uint64{"NetworkIn": t.BytesIn, "NetworkOut": t.BytesOut, "NetworkPacketsIn": t.PacketsIn, "NetworkPacketsOut": t.PacketsOut})
+		}
+	}
+	u, _ := h.Usage(ctx, b.InstanceId) // what is not known is left out
+	if u.Steal > 0 {
+		m.share(values, b, "CPUSteal", u.Steal)
+	}
+	if u.MemoryKiB > 0 && u.UsableKiB > 0 {
+		values["MemoryUtilization"] = percent(1 - float64(u.UsableKiB)/float64(u.MemoryKiB))
+	}
+	counters := func(prefix string, d hypervisor.DiskUsage) map[string]uint64 {
+		return map[string]uint64{prefix + "ReadOps": d.Reads, prefix + "ReadBytes": d.ReadBytes, prefix + "WriteOps": d.Writes, prefix + "WriteBytes": d.WriteBytes}
+	}
+	for _, volume := range volumesOf(b) {
+		if d, ok := u.Disks[boot.Serial(volume)]; ok {
+			delete(u.Disks, boot.Serial(volume))
+			own := map[string]float64{}
+			m.count(values, volume, counters("EBS", d))
+			if m.count(own, volume, counters("Volume", d)); over {
+				m.add(volume, minute, own)
+			}
+		}
+	}
+	for serial, d := range u.Disks { // the instance store
+		m.count(values, b.InstanceId+serial, counters("Disk", d))
+	}
+	if over {
+		m.add(b.InstanceId, minute, values)
+	}
+}
+
+// sendMeasurements keeps what no server takes for the next time. Servers of older versions take none.
+func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
+	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
+	defer cancel()
+	m.unsent = m.unsent[max(0, len(m.unsent)-maxUnsent):]
+	for conn := a.control.Load(); conn != nil && len(m.unsent) > 0; {
+		n := min(len(m.unsent), maxSent)
+		if _, err := agentpb.NewControlClient(conn).Measure(ctx, &agentpb.Measurements{HostId: a.cfg.HostID, Measurements: m.unsent[:n]}); err != nil {
+			a.cfg.Log.Debug("measurements wait for a server", "host_id", a.cfg.HostID, "err", err)
+			return
+		}
+		m.unsent = m.unsent[n:]
+	}
+}

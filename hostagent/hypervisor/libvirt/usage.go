@@ -1,0 +1,133 @@
+package libvirt
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+var _ hypervisor.Meter = (*Driver)(nil)
+
+// measure runs a call on a connection of its own. Unlike with reach, one that is slow does not get other calls for the guest refused.
+// A guest has one at a time, so that a QEMU that stands still does not use up libvirtd's workers.
+func (d *Driver) measure(ctx context.Context, instance string, call func(*golibvirt.Libvirt, golibvirt.Domain) error) error {
+	if err := d.lanes.refuse(instance, false); err != nil {
+		return err
+	}
+	s, err := d.lane(ctx)
+	if err != nil {
+		return err
+	}
+	if !d.measuring.begin(instance) {
+		d.lanes.back(s)
+		return fmt.Errorf("%w: earlier measurements have not ended", hypervisor.ErrUnavailable)
+	}
+	done := make(chan error, 1)
+	go func() {
+		err := s.within(context.Background(), sendLimit, func(l *golibvirt.Libvirt) error {
+			dom, err := l.DomainLookupByName(DomainName(d.opt.Prefix, instance))
+			if err != nil {
+				return err
+			}
+			return call(l, dom)
+		})
+		d.lanes.back(s)
+		d.measuring.end(instance)
+		done <- noGuest(err)
+	}()
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// measuring has the guests whose measurements are under way.
+type measuring struct {
+	mu        sync.Mutex
+	instances []string
+}
+
+// maxMeasuring is how many measurements may hang before no more are begun.
+const maxMeasuring = 3
+
+func (m *measuring) begin(instance string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if len(m.instances) == maxMeasuring || slices.Contains(m.instances, instance) {
+		return false
+	}
+	m.instances = append(m.instances, instance)
+	return true
+}
+
+func (m *measuring) end(instance string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.instances = slices.DeleteFunc(m.instances, func(i string) bool { return i == instance })
+}
+
+// CPUTime implements hypervisor.Meter.
+func (d *Driver) CPUTime(ctx context.Context, instance string) (time.Duration, error) {
+	var used uint64
+	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) (err error) {
+		_, _, _, _, used, err = l.DomainGetInfo(dom)
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	return time.Duration(used), nil
+}
+
+// Usage implements hypervisor.Meter.
+func (d *Driver) Usage(ctx context.Context, instance string) (out hypervisor.Usage, err error) {
+	var (
+		records []golibvirt.DomainStatsRecord
+		def     libvirtxml.Domain
+	)
+	err = d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+		text, err := l.DomainGetXMLDesc(dom, 0)
+		if err == nil {
+			const what = golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU | golibvirt.DomainStatsBlock
+			records, err = l.ConnectGetAllDomainStats([]golibvirt.Domain{dom}, uint32(what), uint32(golibvirt.ConnectGetAllDomainsStatsNowait))
+		}
+		if err != nil {
+			return err
+		}
+		return def.Unmarshal(text)
+	})
+	if err != nil || len(records) == 0 || def.Devices == nil {
+		return out, err
+	}
+	numbers, blocks := map[string]uint64{}, map[string]string{} // blocks: "block.0." by "vda"
+	for _, p := range records[0].Params {
+		switch v := p.Value.I.(type) {
+		case uint64:
+			if numbers[p.Field] = v; strings.HasSuffix(p.Field, ".delay") {
+				out.Steal += time.Duration(v)
+			}
+		case string:
+			if block, ok := strings.CutSuffix(p.Field, "name"); ok {
+				blocks[v] = block
+			}
+		}
+	}
+	out.MemoryKiB, out.UsableKiB, out.Disks = numbers["balloon.available"], numbers["balloon.usable"], map[string]hypervisor.DiskUsage{}
+	for _, disk := range def.Devices.Disks {
+		b := blocks[disk.Target.Dev]
+		if reads, told := numbers[b+"rd.reqs"]; told {
+			out.Disks[disk.Serial] = hypervisor.DiskUsage{Reads: reads, ReadBytes: numbers[b+"rd.bytes"], Writes: numbers[b+"wr.reqs"], WriteBytes: numbers[b+"wr.bytes"]}
+		}
+	}
+	return out, nil
+}
