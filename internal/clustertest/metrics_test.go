@@ -1,0 +1,54 @@
+package clustertest
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+// cloudWatch returns the answer to a form, or what went wrong.
+func (p *Process) cloudWatch(form string) string {
+	form += "&Version=2010-08-01&Namespace=Lab"
+	req, err := http.NewRequest(http.MethodPost, "http://"+p.HTTP+"/", strings.NewReader(form))
+	if err != nil {
+		return err.Error()
+	}
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "monitoring"}
+	if err := signer.Sign(req, []byte(form), time.Now()); err != nil {
+		return err.Error()
+	}
+	resp, err := client.Do(req)
+	if err != nil {
+		return err.Error()
+	}
+	defer resp.Body.Close()
+	b, err := io.ReadAll(resp.Body)
+	return fmt.Sprint(string(b), err)
+}
+
+// TestEveryServerHasAllMetrics, also one that was killed and missed some.
+func TestEveryServerHasAllMetrics(t *testing.T) {
+	c, now := Start(t, 3, 1), time.Now().UTC()
+	put := func(p *Process, value string) {
+		testkit.Wait(t, patience, p.Name+" to take a sample", func() bool {
+			return strings.Contains(p.cloudWatch("Action=PutMetricData&MetricData.member.1.MetricName=heat&MetricData.member.1.Value="+value), "<PutMetricDataResponse")
+		})
+	}
+	leader, follower := c.Leader()
+	put(follower, "1")
+	follower.Kill()
+	put(leader, "10")
+	follower.Up()
+	follower.Ready()
+	ask := "Action=GetMetricStatistics&MetricName=heat&Statistics.member.1=Sum&Period=7200&StartTime=" + now.Add(-time.Hour).Format(time.RFC3339) + "&EndTime=" + now.Add(time.Hour).Format(time.RFC3339)
+	for _, s := range c.Servers {
+		testkit.Wait(t, patience, s.Name+" to have both", func() bool { return strings.Contains(s.cloudWatch(ask), "<Sum>11</Sum>") })
+	}
+}
