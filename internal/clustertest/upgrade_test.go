@@ -132,9 +132,10 @@ func upgradeFrom(t *testing.T, old string) {
 	upgrade(c.Agents[0])
 	back.Ready()
 	c.Wait("all to be back", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 2 })
-	if out := back.MustCLI("cluster", "upgrade"); !strings.Contains(out, "can come back until") {
-		t.Errorf("before the end: %s", out)
-	}
+	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool { // a server answers before its row says what it knows
+		out, err := back.CLI("cluster", "upgrade")
+		return err == nil && strings.Contains(out, "can come back until")
+	})
 	testkit.Wait(t, patience, "the upgrade to be finished", func() bool {
 		out, err := back.CLI("cluster", "upgrade", "--finish")
 		return err == nil && strings.Contains(out, "finished: schema")
