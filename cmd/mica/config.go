@@ -207,7 +207,7 @@ func poolFlag(c *cobra.Command) {
 
 func metricFlags(c *cobra.Command) {
 	if f := c.Flags(); f.Lookup("guest-metrics") == nil {
-		f.Bool("guest-metrics", false, "measure what guests use, for CloudWatch; servers and hosts both need it")
+		f.Bool("guest-metrics", true, "measure what guests use, for CloudWatch; servers and hosts both need it")
 	}
 }
 

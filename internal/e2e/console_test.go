@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -309,6 +310,11 @@ func TestConsoleTypes(t *testing.T) {
 	}
 	b.Click("Serial console")
 	b.Sees("screen: Hello, World! {42} ~/a_B")
+	b.Sees("peak ") // of its graphs
+	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
+		b.Do(chromedp.Sleep(4 * time.Minute))
+		b.Shot(filepath.Join(dir, "graphs.png"), 1440, 900, false)
+	}
 	b.Click("Under the hood")
 	b.Sees("<domain type=")
 	b.Sees("ip netns exec con-vpc-")

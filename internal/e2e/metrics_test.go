@@ -59,7 +59,7 @@ func TestGuestMetrics(t *testing.T) {
 	if os.Getenv("MICA_LOADING") == "" {
 		t.Skip("it keeps a processor busy for minutes: make soak runs it")
 	}
-	m := real(t, "met", "--guest-metrics")
+	m := real(t, "met")
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--user-data",
 		"#!/bin/sh\nwhile :; do dd if=/dev/urandom of=/disk/x bs=64k count=4 conv=fsync; wget -q -O /dev/null http://169.254.169.254/; done 2>/dev/null &")
 	m.Python(watching + `

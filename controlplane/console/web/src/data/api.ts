@@ -91,6 +91,9 @@ export const ec2 = (region: string, action: string, params: Params = {}): Promis
 /** Calls an action of IAM, and returns its result. */
 export const iam = async (region: string, action: string, params: Params = {}): Promise<Node> => (await query(region, "iam", "2010-05-08", action, params)).at(`${action}Result`);
 
+/** Calls an action of CloudWatch, and returns its result. */
+export const cloudwatch = async (region: string, action: string, params: Params): Promise<Node> => (await query(region, "monitoring", "2010-08-01", action, params)).at(`${action}Result`);
+
 /** Calls an action of a service that speaks JSON. */
 export async function target<T>(region: string, service: string, target: string, body: object): Promise<T> {
   const answer = await send(`api/${region}/${service}/`, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": target } });

@@ -7,6 +7,7 @@ import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
 import { moment, since, states, words } from "../words.ts";
 import { Actions, toInstances } from "./instances.tsx";
+import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
 import { Reach } from "./reach.tsx";
 import { Screen } from "./screen.tsx";
@@ -52,7 +53,10 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
   return (
     <>
       {i.state !== "running" && i.why !== "" && <p class="why">{i.why}</p>}
-      {i.state === "running" && (c.session?.user !== "root" ? <Output i={i} /> : screen ? <Screen key={id} id={id} /> : <Terminal key={id} id={id} otherwise={<Output i={i} />} />)}
+      <div class="watch">
+        {i.state === "running" && (c.session?.user !== "root" ? <Output i={i} /> : screen ? <Screen key={id} id={id} /> : <Terminal key={id} id={id} otherwise={<Output i={i} />} />)}
+        <Graphs key={id} i={i} />
+      </div>
       <div class="thirds">
         <Reach i={i} />
         <Volumes i={i} />

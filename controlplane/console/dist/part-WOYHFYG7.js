@@ -1,4 +1,4 @@
-import{a as B,b as E}from"/console/part-BPLAPT6H.js";import{A as D,B as I,C as L,E as u,G as N,P as p,a as g,c as y,d as v,f as k,k as A,n as x,o as m,w as T,z as e}from"/console/part-URBJIOZM.js";var f=`# The lab: a cluster to break
+import{a as B,b as E}from"/console/part-F6WKWDFI.js";import{A as e,B as D,C as I,D as L,F as u,H as N,Q as p,a as g,c as y,d as v,f as k,k as A,n as x,o as m,x as T}from"/console/part-UFBL6KMT.js";var f=`# The lab: a cluster to break
 
 \`mica lab\` makes a whole cluster on one machine: servers, hosts with a libvirtd of their own and real guests, and a switch
 between them. Everything that happens to clusters can be done to it and taken back. This page brings one up, says what each
