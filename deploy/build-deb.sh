@@ -52,7 +52,7 @@ Section: admin
 Priority: optional
 Homepage: https://github.com/micacloud/mica
 Depends: qemu-system-x86, qemu-utils, libvirt-daemon-system, libvirt-daemon-driver-qemu, libvirt-clients, iproute2, iptables, ebtables, arptables, ipset, conntrack, kmod, util-linux
-Recommends: ovmf, swtpm, swtpm-tools, mmdebstrap, fdisk, mtools, e2fsprogs
+Recommends: haproxy, ovmf, swtpm, swtpm-tools, mmdebstrap, fdisk, mtools, e2fsprogs
 Suggests: awscli
 Description: small EC2 for people who own Linux hosts
  Mica speaks EC2's API and boots real QEMU/KVM guests behind it, in VPCs with

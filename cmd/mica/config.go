@@ -46,6 +46,7 @@ type config struct {
 
 	Listen     string `koanf:"listen"`
 	ListenHTTP string `koanf:"listen-http"`
+	ListenDNS  string `koanf:"listen-dns"`
 	// SerialListen is where SSH reaches serial consoles.
 	SerialListen string        `koanf:"serial-console-listen"`
 	ServerName   []string      `koanf:"server-name"`
@@ -55,21 +56,22 @@ type config struct {
 	LogFormat    string        `koanf:"log-format"`
 	Throttle     bool          `koanf:"throttle"`
 
-	Hypervisor string  `koanf:"hypervisor"`
-	LibvirtURI string  `koanf:"libvirt-socket"`
-	Accel      string  `koanf:"accel"`
-	Emulator   string  `koanf:"emulator"`
-	PublicPool string  `koanf:"public-pool"`
-	PoolOnLAN  bool    `koanf:"public-pool-on-lan"`
-	TypesFile  string  `koanf:"instance-types"`
-	MTU        int     `koanf:"mtu"`
-	Rates      bool    `koanf:"network-rates"`
-	Underlay   string  `koanf:"underlay"`
-	MovePort   int     `koanf:"migration-port"`
-	CPURatio   int     `koanf:"cpu-overcommit"`
-	MemRatio   float64 `koanf:"memory-overcommit"`
-	DiskRatio  float64 `koanf:"disk-overcommit"`
-	Placement  string  `koanf:"placement"`
+	Hypervisor  string  `koanf:"hypervisor"`
+	LibvirtURI  string  `koanf:"libvirt-socket"`
+	Accel       string  `koanf:"accel"`
+	Emulator    string  `koanf:"emulator"`
+	PublicPool  string  `koanf:"public-pool"`
+	PoolOnLAN   bool    `koanf:"public-pool-on-lan"`
+	TypesFile   string  `koanf:"instance-types"`
+	MTU         int     `koanf:"mtu"`
+	Rates       bool    `koanf:"network-rates"`
+	Underlay    string  `koanf:"underlay"`
+	MovePort    int     `koanf:"migration-port"`
+	CPURatio    int     `koanf:"cpu-overcommit"`
+	MemRatio    float64 `koanf:"memory-overcommit"`
+	SpotReserve int     `koanf:"spot-reserve"`
+	DiskRatio   float64 `koanf:"disk-overcommit"`
+	Placement   string  `koanf:"placement"`
 
 	Quota    []string `koanf:"quota"`
 	Metadata string   `koanf:"metadata-tokens"`
@@ -158,6 +160,7 @@ func apiFlags(c *cobra.Command) {
 	f.String("root-access-key", "", "access key id of the operator (default: one that is made once; mica aws-config tells it)")
 	f.String("root-secret-key", "", "its secret, or @FILE: other users of this machine see the arguments of programs")
 	f.String("listen", "127.0.0.1:8443", "address of the API over HTTPS; empty for none")
+	f.String("listen-dns", "", "UDP address where the names of load balancers are answered, such as :5353; empty for none")
 	f.String("listen-http", "127.0.0.1:8080", "address of the API over HTTP; empty for none")
 	f.String("serial-console-listen", "", "address where ssh reaches guests' serial consoles; empty for none")
 	f.StringSlice("server-name", nil, "further host names and addresses for the server's certificate")
@@ -168,6 +171,7 @@ func apiFlags(c *cobra.Command) {
 	f.String("instance-types", "", "file (YAML) with further instance types")
 	f.Int("cpu-overcommit", 4, "vCPUs promised for each CPU of a host")
 	f.Float64("memory-overcommit", 1, "memory promised, as a part of what a host has: more than 1 needs swap")
+	f.Int("spot-reserve", 8, "percent of each zone that Spot instances leave free; they start while twice as much is")
 	f.Float64("disk-overcommit", 10, "by how much volumes may grow, as a multiple of what is free on a host's disk")
 	f.String("placement", "spread", "where guests go: spread (the emptiest host) or pack (the fullest)")
 	f.Duration("clock-offset", 0, "by how much this server's clock is wrong, for tests")
@@ -446,6 +450,9 @@ func (c *config) checkValues() error {
 	if !c.hostOnly && (c.DiskRatio < 0.1 || c.DiskRatio > 1000) {
 		return fmt.Errorf("disk-overcommit %g: 0.1 to 1000 is wanted", c.DiskRatio)
 	}
+	if c.SpotReserve < 0 || c.SpotReserve > 50 {
+		return fmt.Errorf("spot-reserve %d: 0 to 50 is wanted", c.SpotReserve)
+	}
 	if c.pool, err = netip.ParsePrefix(c.PublicPool); err != nil || !c.pool.Addr().Is4() || c.pool != c.pool.Masked() {
 		return fmt.Errorf("public-pool %q: an IPv4 network such as 198.19.0.0/24 is wanted", c.PublicPool)
 	}
@@ -587,7 +594,7 @@ func parseQuotas(all []string) (map[string]int, error) {
 
 // policy is how hosts are chosen.
 func (c *config) policy() schedule.Policy {
-	return schedule.Policy{Strategy: schedule.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5)}
+	return schedule.Policy{Strategy: schedule.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5), SpotReserve: c.SpotReserve}
 }
 
 // secretText returns what a flag with a secret says: the secret, or @FILE with the secret in it.

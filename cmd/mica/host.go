@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/doctor"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
@@ -117,7 +118,7 @@ func down(ctx context.Context, cfg *config) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(endGuests(ctx, cfg), k.Cleanup(ctx))
+	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, func(string) bool { return false }), k.Cleanup(ctx))
 }
 
 func endGuests(ctx context.Context, cfg *config) error {

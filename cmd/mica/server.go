@@ -156,6 +156,9 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	}
 	s.operator.Register(s.admin.HandleFunc)
 
+	if err := s.serveNames(ctx); err != nil {
+		return err
+	}
 	l, err := server.Listen(cfg.agentSocket())
 	if err != nil {
 		return err

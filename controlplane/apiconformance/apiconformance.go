@@ -77,7 +77,7 @@ func (s Subject) anotherAccount(t *testing.T) {
 	call := func(account string) func(string, url.Values) Answer {
 		return func(name string, form url.Values) Answer {
 			for a := range s.Registry.Actions() {
-				if a.Name == name {
+				if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) { // other services have such too
 					got := b.send(a, &auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: s.Region, Service: a.Of.Signs}, form)
 					return Answer{got.status, got.code, got.text}
 				}

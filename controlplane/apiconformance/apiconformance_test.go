@@ -3,6 +3,7 @@ package apiconformance
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"maps"
@@ -24,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen"
 	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 const (
@@ -53,6 +55,7 @@ func registry() *wire.Registry[*action.Call] {
 var sealing = seal.New()
 
 func TestLaws(t *testing.T) {
+	pem := base64.StdEncoding.EncodeToString(testkit.Certificate(t, "web.test"))
 	Check(t, Subject{
 		Registry: registry(), DB: newDB, Account: account, Region: region,
 		Effects: map[string]func(store.View) url.Values{
@@ -89,6 +92,10 @@ func TestLaws(t *testing.T) {
 			"ModifyLaunchTemplate": func(store.View) url.Values {
 				return url.Values{"LaunchTemplateId": {launchTemplate}, "SetDefaultVersion": {"2"}}
 			},
+			"RequestSpotInstances": func(store.View) url.Values { return url.Values{"LaunchSpecification.ImageId": {image}} },
+			"CreateFleet": func(store.View) url.Values {
+				return url.Values{"LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId": {launchTemplate}, "LaunchTemplateConfigs.1.Overrides.1.ImageId": {image}, "TargetCapacitySpecification.TotalTargetCapacity": {"1"}}
+			},
 			"CreateNetworkAcl": func(v store.View) url.Values { return url.Values{"VpcId": {plausible(v)["VpcId"]}} },
 			"CreateNatGateway": func(v store.View) url.Values {
 				return url.Values{"SubnetId": {plausible(v)["SubnetId"]}, "ConnectivityType": {"private"}}
@@ -122,6 +129,7 @@ func TestLaws(t *testing.T) {
 				{"RequestServiceQuotaIncrease", `{"ServiceCode": "vpc", "QuotaCode": "L-F678F1CE", "DesiredValue": 50}`},
 				{"TagResource", `{"ResourceARN": "` + quotaARN + `", "Tags": [{"Key": "team", "Value": "a"}]}`},
 			},
+			"acm": {{"ImportCertificate", `{"Certificate": "` + pem + `", "PrivateKey": "` + pem + `", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"logs": {
 				{"CreateLogGroup", `{"logGroupName": "web", "tags": {"team": "a"}}`},
 				{"CreateLogStream", `{"logGroupName": "web", "logStreamName": "one"}`},
@@ -134,6 +142,8 @@ func TestLaws(t *testing.T) {
 			"autoscaling": {
 				{"CreateLaunchConfiguration", "LaunchConfigurationName=old&InstanceType=t3.nano&ImageId=" + image},
 				{"CreateAutoScalingGroup", "AutoScalingGroupName=fleet&LaunchConfigurationName=old&MinSize=1&MaxSize=3&AvailabilityZones.member.1=" + zone},
+				{"PutScalingPolicy", "AutoScalingGroupName=fleet&PolicyName=more&AdjustmentType=ChangeInCapacity&ScalingAdjustment=1"},
+				{"PutLifecycleHook", "AutoScalingGroupName=fleet&LifecycleHookName=wait&LifecycleTransition=autoscaling:EC2_INSTANCE_LAUNCHING"},
 			},
 			"kms": {
 				{"CreateKey", `{"Tags": [{"TagKey": "team", "TagValue": "a"}]}`},
@@ -208,10 +218,13 @@ func plausible(v store.View) map[string]string {
 		"events.Name": "states", "events.Rule": "states", "events.Ids": "web", "events.TargetArn": "https://events.example/in", "events.ResourceARN": ruleARN, "events.NamePrefix": "s",
 		"servicequotas.ServiceCode": "vpc", "servicequotas.QuotaCode": "L-F678F1CE", "servicequotas.ResourceARN": quotaARN,
 		"DashboardName": "web", "DashboardBody": "{}", "AlarmName": "hot", "AlarmNames": "hot", "AlarmRule": "ALARM(hot)", "StateValue": "ALARM", "MetricName": "CPUUtilization", "Namespace": "AWS/EC2", "ssm.Name": "/app/db", "ssm.Names": "/app/db", "ssm.Path": "/app", "ssm.ResourceId": "/app/db", "ssm.ResourceType": "Parameter", "ssm.Type": "String", "ssm.Labels": "live",
-		"AutoScalingGroupName": "fleet", "LaunchConfigurationName": "old", "LaunchTemplateName": "db",
+		"AutoScalingGroupName": "fleet", "autoscaling.PolicyName": "more", "LifecycleHookName": "wait", "LaunchConfigurationName": "old", "LaunchTemplateName": "db",
 		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
 	}
 	maps.Copy(out, accessNames)
+	for x := range store.Certificates.List(v) {
+		out["CertificateArn"] = x.ID
+	}
 	for x := range store.LoadBalancers.List(v) {
 		out["elasticloadbalancing.LoadBalancerArn"], out["elasticloadbalancing.ResourceArns"] = x.ID, x.ID
 	}

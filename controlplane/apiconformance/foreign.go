@@ -214,7 +214,7 @@ func tagged(tag string) []string {
 
 // someID finds ids in answers; the lists of what an account has are searched for them.
 var (
-	someID = regexp.MustCompile(`\b([a-z]+(?:-attach)?)-[0-9a-f]{17}\b`)
+	someID = regexp.MustCompile(`\b([a-z]+(?:-attach)?)-(?:[0-9a-f]{17}|[0-9a-f]{8}-[-0-9a-f]{27})\b`)
 	lists  = []string{
 		"DescribeIamInstanceProfileAssociations", // before others that have associations
 		"DescribeInstances", "DescribeVolumes", "DescribeNetworkInterfaces", "DescribeKeyPairs", "DescribeVpcs", "DescribeSubnets", "DescribeSecurityGroups",
@@ -233,6 +233,7 @@ func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) 
 	w.place(t)
 	w.network(t)
 	w.filter(t)
+	w.market(t)
 	for i, text := range w.full(t) {
 		if text != refused[i] {
 			t.Errorf("a refusal tells what other accounts have on the hosts:\n%s\n%s", refused[i], text)

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/control"
 	"github.com/micacloud/mica/controlplane/dispatch"
 	"github.com/micacloud/mica/controlplane/dlm"
+	"github.com/micacloud/mica/controlplane/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/eventbus"
 	"github.com/micacloud/mica/controlplane/iam"
 	"github.com/micacloud/mica/controlplane/schedule"
@@ -77,11 +78,15 @@ func New(c Config) (*Server, error) {
 	}
 	groups := &autoscaling.Runner{Registry: s.Registry, Log: c.Log}
 	policies := &dlm.Runner{Registry: s.Registry, Access: &iam.Access{}, Log: c.Log}
+	nodes := elasticloadbalancing.Nodes{PublicPool: c.Services.EC2.PublicPool}
+	market := services.Market(c.Services)
 	loops := &control.Control{
 		DB: s.DB, Log: c.Log, Now: c.Now, Resync: lookEvery, Ensure: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement,
 		Services: []control.Loop{
 			{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute},
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
+			{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}},
+			{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2},
 			{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4},
 			{Name: "gauges", Keys: control.One, Do: gauges(c.Hosts.Metrics), Rarely: 3600, Timeout: time.Minute, Backoff: [2]time.Duration{time.Minute, time.Minute}},
 			{Name: "scaling activities", Keys: control.One, Do: groups.Prune, Rarely: 600, Timeout: time.Minute},

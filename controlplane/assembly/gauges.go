@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/autoscaling"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
@@ -19,9 +20,11 @@ func gauges(to metric.Store) func(context.Context, store.DB, string, time.Time) 
 		}
 		var all []metric.Series
 		minute := now.Truncate(time.Minute)
-		statusChecks(db.Stale(), func(owner model.Owned, m model.Metric, value int) {
+		set := func(owner model.Owned, m model.Metric, value int) {
 			all = append(all, metric.Series{Owner: owner, Metric: m, Unit: "Count", Source: "state", Samples: []metric.Sample{metric.One(minute, float64(value))}})
-		})
+		}
+		statusChecks(db.Stale(), set)
+		autoscaling.Gauges(db.Stale(), set)
 		for some := range slices.Chunk(all, 10_000) {
 			if err := to.Put(some); err != nil {
 				return 0, err

@@ -32,30 +32,24 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		}
 		return []wire.Resource{{ARN: configurationARN(l), Keys: map[string][]string{}}}
 	}
-	g, _ := groupNamed(c, said("AutoScalingGroupName"))
-	if m := store.ScalingInstances.Get(c, said("InstanceId")); m != nil && g == nil && m.OwnedBy(c.Account, c.Region) {
+	g := orNew(c, groupOfPolicy(said("AutoScalingGroupName"), said("PolicyName")))
+	if m := store.ScalingInstances.Get(c, said("InstanceId")); m != nil && g.Name == "" && m.OwnedBy(c.Account, c.Region) {
 		g = store.ScalingGroups.Get(c, m.Group)
 	}
-	if g == nil {
-		g = &model.ScalingGroup{ID: "*", Owned: owner(c), Name: said("AutoScalingGroupName")}
-	}
-	res := wire.Resource{ARN: groupARN(g), Keys: map[string][]string{}}
-	for _, t := range g.Tags {
-		res.Keys["aws:ResourceTag/"+t.Key] = []string{t.Value}
-		res.Keys["autoscaling:ResourceTag/"+t.Key] = []string{t.Value}
-	}
+	var tags []*autoscaling.Tag
 	if f := of.FieldByName("Tags"); f.IsValid() {
-		if tags, ok := f.Interface().([]*autoscaling.Tag); ok {
-			for _, t := range tags {
-				res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
-				res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
-			}
-		}
+		tags, _ = f.Interface().([]*autoscaling.Tag)
 	}
-	out := []wire.Resource{res}
+	out := []wire.Resource{groupAccess(g, tags)}
 	switch in := in.(type) {
 	case *autoscaling.CreateAutoScalingGroupType:
 		out = append(out, a.newSource(c, g, settingsOf(in))...)
+	case *autoscaling.StartInstanceRefreshType:
+		out = append(out, a.newSource(c, g, desiredOf(in))...)
+	case *autoscaling.CreateOrUpdateTagsType, *autoscaling.DeleteTagsType: // each tag names its group
+		for n, t := range tags[:min(len(tags), maxTags)] {
+			out = append(out[:n], groupAccess(orNew(c, val(t.ResourceId)), tags))
+		}
 	case *settings:
 		out = append(out, a.newSource(c, g, in)...)
 	}
@@ -64,16 +58,38 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 
 // newSource returns what the launches of a group will be about, if a request changes it.
 func (a *API) newSource(c *action.Call, g *model.ScalingGroup, in *settings) []wire.Resource {
-	if in.LaunchTemplate == nil && in.LaunchConfigurationName == nil {
+	if !namesSource(in) {
 		return nil
 	}
 	next := *g
-	var err error
-	if next.Launch, err = sourceOf(c, owner(c), in.LaunchTemplate, in.LaunchConfigurationName); err != nil {
+	if setSource(c, &next, in) != nil {
 		return nil // the action says so
 	}
 	if subnets, zones, err := where(c, in.AvailabilityZones, val(in.VPCZoneIdentifier)); err == nil && len(zones) > 0 {
 		next.Subnets, next.Zones = subnets, zones
 	}
 	return a.launchAccess(c, &next)
+}
+
+// orNew returns the caller's group of a name, or one that might be made with it.
+func orNew(c *action.Call, name string) *model.ScalingGroup {
+	if g, err := groupNamed(c, name); err == nil {
+		return g
+	}
+	return &model.ScalingGroup{ID: "*", Owned: owner(c), Name: name}
+}
+
+func groupAccess(g *model.ScalingGroup, requested []*autoscaling.Tag) wire.Resource {
+	res := wire.Resource{ARN: groupARN(g), Keys: map[string][]string{}}
+	for _, t := range g.Tags {
+		res.Keys["aws:ResourceTag/"+t.Key] = []string{t.Value}
+		res.Keys["autoscaling:ResourceTag/"+t.Key] = []string{t.Value}
+	}
+	for _, t := range requested {
+		if or(t.ResourceId, g.Name) == g.Name {
+			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
+			res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+		}
+	}
+	return res
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
+	"github.com/micacloud/mica/internal/ids"
 )
 
 const (
@@ -30,7 +31,7 @@ func begin(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what, 
 	}
 	text, _ := json.Marshal(details) // of texts, it can't fail
 	return &model.ScalingActivity{
-		ID: uuid(), Owned: g.Owned, Group: g.ID, GroupName: g.Name, Instance: m.ID, What: what, Cause: cause, Details: string(text), Began: tx.Now(),
+		ID: ids.UUID(), Owned: g.Owned, Group: g.ID, GroupName: g.Name, Instance: m.ID, What: what, Cause: cause, Details: string(text), Began: tx.Now(),
 	}
 }
 

@@ -3,11 +3,14 @@
 package autoscaling
 
 import (
-	"crypto/rand"
-	"encoding/hex"
+	"encoding/json"
 	"iter"
+	"slices"
+	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -23,12 +26,21 @@ type API struct {
 }
 
 // Register adds the actions to a registry that has EC2's.
-func Register(r *registry) {
+func Register(r *registry, alarms *alarm.Actions) {
 	r.Add(autoscaling.Service)
 	a := &API{registry: r}
 	a.registerGroups(r)
 	a.registerConfigurations(r)
 	a.registerMembers(r)
+	a.registerRefreshes(r)
+	registerMoves(r)
+	registerTags(r)
+	registerSettings(r)
+	registerTargets(r)
+	registerHooks(r)
+	registerPolicies(r, alarms)
+	registerSchedules(r)
+	a.registerPools(r)
 	r.ResourcesOf(autoscaling.Service.Name, a.resources)
 }
 
@@ -42,6 +54,54 @@ func writes(name, resource string) wire.Spec {
 	s.Mutates = true
 	return s
 }
+
+// edit changes the caller's group of a name, in ways that servers before schema 5 do not know.
+func edit(c *action.Call, name *string, change func(g *model.ScalingGroup) error) error {
+	if !c.Knows(5) {
+		return store.ErrUpgrading
+	}
+	g, err := changing(c, val(name))
+	if err != nil {
+		return err
+	}
+	if err := change(g); err != nil {
+		return err
+	}
+	return store.ScalingGroups.Put(c.Tx, g)
+}
+
+// without returns a copy of a list without some elements. Lists of rows are shared, and never changed in place.
+func without[T any](list []T, drop func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), drop)
+}
+
+// wanted reports whether a request names something, or names nothing.
+func wanted(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
+
+// or returns what a request says, or a default.
+func or[T any](said *T, fallback T) T {
+	set(&fallback, said)
+	return fallback
+}
+
+// maxKept is how many bytes of a request a group keeps to show them again.
+const maxKept = 32 << 10
+
+// keep encodes a part of a request, and kept decodes it into a type with members of the same names.
+func keep(part any) (string, error) {
+	text, err := json.Marshal(part)
+	if err != nil || len(text) > maxKept {
+		return "", invalid("The settings must be at most %d bytes, and their numbers finite.", maxKept)
+	}
+	return string(text), nil
+}
+
+func kept[T any](text string) (out *T) {
+	_ = json.Unmarshal([]byte(text), &out) // no text is nil
+	return out
+}
+
+func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // The sorts of resources.
 const (
@@ -82,14 +142,6 @@ func set[T any](to *T, said *T) {
 	}
 }
 
-func uuid() string {
-	b := make([]byte, 16)
-	_, _ = rand.Read(b) // crypto/rand.Read never fails: it ends the program instead
-	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
-	h := hex.EncodeToString(b)
-	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
-}
-
 func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
 
 func groupARN(g *model.ScalingGroup) string {
@@ -119,4 +171,11 @@ func page[R any](c *action.Call, name string, all iter.Seq[R], key func(R) strin
 	}
 	rows, next := wire.Take(p, all, key, match)
 	return rows, next, nil
+}
+
+// pageOf is page for a list in any order. It returns an empty list for none.
+func pageOf[R any](c *action.Call, name string, all []R, key func(R) string, most *int64, token *string) ([]R, *string, error) {
+	slices.SortFunc(all, func(a, b R) int { return strings.Compare(key(a), key(b)) })
+	rows, next, err := page(c, name, slices.Values(all), key, most, token, func(R) bool { return true })
+	return append([]R{}, rows...), next, err
 }

@@ -3,14 +3,19 @@ package autoscaling_test
 import (
 	"context"
 	"log/slog"
+	"maps"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/autoscaling"
+	"github.com/micacloud/mica/controlplane/balancing"
+	"github.com/micacloud/mica/controlplane/cloudwatch"
 	"github.com/micacloud/mica/controlplane/ec2"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
@@ -36,11 +41,16 @@ type cloud struct {
 	later time.Duration // how far the groups' clock is ahead
 	// broken says that guests die instead of starting.
 	broken bool
+	sick   string // an instance that fails the checks of load balancers
+	alarms *alarm.Actions
+	due    map[string]time.Time // when groups have asked for their next look
+	watch  func()               // is called whenever groups have done something
 }
 
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
-	c := &cloud{t: t, db: store.NewMemory(), Runner: &autoscaling.Runner{Log: slog.New(slog.DiscardHandler), Registry: services.New(services.Deps{EC2: ec2.Deps{
+	alarms := new(alarm.Actions)
+	c := &cloud{t: t, alarms: alarms, due: map[string]time.Time{}, watch: func() {}, db: store.NewMemory(), Runner: &autoscaling.Runner{Log: slog.New(slog.DiscardHandler), Registry: services.New(services.Deps{CloudWatch: cloudwatch.Deps{Actions: alarms}, EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 	}})}}
@@ -62,7 +72,7 @@ func newCloud(t *testing.T) *cloud {
 func (c *cloud) host(id, zone string, vcpus int) {
 	c.t.Helper()
 	c.update(func(tx *store.Tx) error {
-		return store.Hosts.Put(tx, &model.Host{ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 1024, Disks: 26, Up: vcpus > 0, UpChanged: tx.Now()})
+		return store.Hosts.Put(tx, &model.Host{ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 1024, Disks: 26, Features: []string{model.FeatureBalancer}, Up: vcpus > 0, UpChanged: tx.Now()})
 	})
 }
 
@@ -114,13 +124,19 @@ func (c *cloud) refused(code, text, name, form string) {
 // settle has groups and hosts do what they have to, until nothing changes.
 func (c *cloud) settle() {
 	c.t.Helper()
-	for range 50 {
+	for range 200 {
 		before := c.db.Stale().Version()
 		for id := range c.Keys(c.db.Stale()) {
-			if _, err := c.Do(context.Background(), c.db, id, time.Now().Add(c.later)); err != nil {
+			again, err := c.Do(context.Background(), c.db, id, time.Now().Add(c.later))
+			if err != nil {
 				c.t.Fatal(err)
 			}
+			if delete(c.due, id); again > 0 {
+				c.due[id] = time.Now().Add(again)
+			}
 		}
+		c.watch()
+		c.checkTargets()
 		for b := range store.Boots.List(c.db.Stale()) {
 			i := store.Instances.Get(c.db.Stale(), b.Instance)
 			report := lifecycle.BootReport{Instance: b.Instance, Epoch: b.Epoch}
@@ -150,6 +166,35 @@ func (c *cloud) settle() {
 		}
 	}
 	c.t.Fatal("it never settles")
+}
+
+// checkTargets speaks for the nodes of load balancers.
+func (c *cloud) checkTargets() {
+	seen := map[string]model.TargetSeen{}
+	for t := range store.Targets.List(c.db.Stale()) {
+		seen[balancing.Registration(t)] = model.TargetSeen{State: map[bool]string{false: balancing.Healthy, true: balancing.Unhealthy}[t.Target == c.sick]}
+		c.update(func(tx *store.Tx) error { return balancing.TargetGone(tx, t.ID) })
+		if delete(c.due, t.ID); t.Drains.After(time.Now()) {
+			c.due[t.ID] = t.Drains
+		}
+	}
+	for n := range store.BalancerNodes.List(c.db.Stale()) {
+		c.update(func(tx *store.Tx) error {
+			return balancing.ReportNode(tx, n.Host, balancing.NodeReport{ID: n.ID, Targets: seen})
+		})
+	}
+}
+
+// pass lets simulated time go by. Groups are looked at only when they have asked for it.
+func (c *cloud) pass(d time.Duration) {
+	for end := time.Now().Add(d); ; c.settle() {
+		next := slices.MinFunc(slices.AppendSeq([]time.Time{end.Add(1)}, maps.Values(c.due)), time.Time.Compare)
+		if next.After(end) {
+			time.Sleep(time.Until(end))
+			return
+		}
+		time.Sleep(time.Until(next))
+	}
 }
 
 func (c *cloud) group(name string) *gen.AutoScalingGroup {

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
 )
 
 func (a *API) registerConfigurations(r *registry) {
@@ -34,12 +35,12 @@ func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurati
 		return nil, invalid("A launch configuration cannot be made from an instance here. Make a launch template from it by GetLaunchTemplateData.")
 	case val(in.ClassicLinkVPCId) != "" || len(in.ClassicLinkVPCSecurityGroups) > 0:
 		return nil, invalid("ClassicLink is not supported.")
-	case val(in.SpotPrice) != "":
-		return nil, invalid("A launch configuration for Spot Instances is not supported.")
+	case val(in.SpotPrice) != "" && !c.Knows(5):
+		return nil, store.ErrUpgrading
 	case val(in.ImageId) == "" || val(in.InstanceType) == "":
 		return nil, invalid("Valid requests must contain either the InstanceID parameter or both the ImageId and InstanceType parameters.")
 	}
-	l := &model.LaunchConfiguration{ID: uuid(), Owned: owner(c), Name: *in.LaunchConfigurationName, Created: c.Now()}
+	l := &model.LaunchConfiguration{ID: ids.UUID(), Owned: owner(c), Name: *in.LaunchConfigurationName, Created: c.Now()}
 	var err error
 	if l.Parameters, err = json.Marshal(in); err != nil {
 		return nil, err

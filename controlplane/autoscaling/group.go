@@ -2,7 +2,9 @@ package autoscaling
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
 )
 
 // What an account may have in a region.
@@ -69,18 +72,19 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 		return nil, apierr.New("LimitExceeded", "The account has %d groups, which is the most that it may have.", maxGroups)
 	case in.InstanceId != nil:
 		return nil, invalid("A group cannot be made from an instance here. Make a launch template from it by GetLaunchTemplateData.")
-	}
-	if err := unsupported(in.LoadBalancerNames, in.TargetGroupARNs, len(in.TrafficSources), len(in.LifecycleHookSpecificationList)); err != nil {
-		return nil, err
+	case len(in.LoadBalancerNames) > 0:
+		return nil, invalid("Classic Load Balancers are not supported. Name target groups of an Application or Network Load Balancer.")
+	case len(in.TargetGroupARNs)+len(in.TrafficSources)+len(in.LifecycleHookSpecificationList) > 0 && !c.Knows(5):
+		return nil, store.ErrUpgrading
 	}
 	g := &model.ScalingGroup{
-		ID: uuid(), Owned: owner(c), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
+		ID: ids.UUID(), Owned: owner(c), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
 	}
 	said := settingsOf(in)
 	if said.DesiredCapacity == nil {
 		said.DesiredCapacity = in.MinSize
 	}
-	if in.LaunchTemplate == nil && in.LaunchConfigurationName == nil && in.MixedInstancesPolicy == nil {
+	if !namesSource(said) {
 		return nil, invalid("Valid requests must contain either LaunchTemplate, LaunchConfigurationName, InstanceId or MixedInstancesPolicy parameter.")
 	}
 	if len(in.AvailabilityZones) == 0 && val(in.VPCZoneIdentifier) == "" {
@@ -92,6 +96,14 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	}
 	if err := a.change(c, g, said); err != nil {
 		return nil, err
+	}
+	if err := attachTargets(c, g, append(identifiers(in.TrafficSources), in.TargetGroupARNs...)); err != nil {
+		return nil, err
+	}
+	for _, h := range in.LifecycleHookSpecificationList {
+		if err := setHook(g, h); err != nil {
+			return nil, err
+		}
 	}
 	g.Cause = userAsked(c.Now(), "created an AutoScalingGroup", 0, g.Desired)
 	return &autoscaling.CreateAutoScalingGroupResult{}, store.ScalingGroups.Put(c.Tx, g)
@@ -105,20 +117,8 @@ func settingsOf(in *autoscaling.CreateAutoScalingGroupType) *settings {
 		TerminationPolicies: in.TerminationPolicies, NewInstancesProtectedFromScaleIn: in.NewInstancesProtectedFromScaleIn, ServiceLinkedRoleARN: in.ServiceLinkedRoleARN,
 		MaxInstanceLifetime: in.MaxInstanceLifetime, CapacityRebalance: in.CapacityRebalance, Context: in.Context, DesiredCapacityType: in.DesiredCapacityType,
 		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy,
+		AvailabilityZoneDistribution: in.AvailabilityZoneDistribution, CapacityReservationSpecification: in.CapacityReservationSpecification,
 	}
-}
-
-// unsupported refuses what groups cannot have here.
-func unsupported(classic, targets []string, sources, hooks int) error {
-	switch {
-	case len(classic) > 0:
-		return invalid("Classic Load Balancers are not supported. Name target groups of an Application or Network Load Balancer.")
-	case len(targets)+sources > 0:
-		return invalid("Target groups are not supported.")
-	case hooks > 0:
-		return invalid("Lifecycle hooks are not supported.")
-	}
-	return nil
 }
 
 func (a *API) updateGroup(c *action.Call, in *settings) (*autoscaling.UpdateAutoScalingGroupResult, error) {
@@ -141,12 +141,12 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil) {
 		return invalid("Valid requests must contain only one of LaunchTemplate, LaunchConfigurationName and MixedInstancesPolicy.")
 	}
-	if in.MixedInstancesPolicy != nil {
-		return invalid("Mixed instances policies are not supported. Name one launch template.")
+	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(5) {
+		return store.ErrUpgrading
 	}
-	launches := in.LaunchConfigurationName != nil || in.LaunchTemplate != nil
+	launches := namesSource(in)
 	if launches {
-		if g.Launch, err = sourceOf(c, g.Owned, in.LaunchTemplate, in.LaunchConfigurationName); err != nil {
+		if err := setSource(c, g, in); err != nil {
 			return err
 		}
 	}
@@ -202,10 +202,13 @@ func resized(g *model.ScalingGroup, desired *int64) error {
 // maxInstances is the largest that a group can be.
 const maxInstances = 10_000
 
+// bestEffort says that other zones take the share of one that fails.
+const bestEffort = "balanced-best-effort"
+
 // checkSettings refuses values that a group can't have.
 func checkSettings(g *model.ScalingGroup, in *settings) error {
 	for n, name := range g.TerminationPolicy {
-		if !rules.IsPolicy(name) {
+		if !slices.Contains(rules.TerminationPolicies(), name) {
 			return invalid("Invalid termination policy: %s. Termination policies of your own, by Lambda, are not supported.", clip(name))
 		}
 		if name == "Default" && n < len(g.TerminationPolicy)-1 {
@@ -227,8 +230,14 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 		return invalid("Cooldown, grace period and warm-up must not be negative.")
 	case in.DesiredCapacityType != nil && *in.DesiredCapacityType != "units":
 		return invalid("The desired capacity type %s is not supported: it counts units.", clip(*in.DesiredCapacityType))
+	case or(val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, or(val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
+		return invalid("A group's distribution strategy is %s, and its capacity reservation preference is default.", bestEffort)
 	case in.InstanceMaintenancePolicy != nil:
-		return invalid("Instance maintenance policies are not supported.")
+		g.Maintenance = model.HealthyRange{Min: or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
+		if g.Maintenance != (model.HealthyRange{Min: -1, Max: -1}) {
+			return checkRange(g.Maintenance)
+		}
+		g.Maintenance = model.HealthyRange{}
 	}
 	return nil
 }
@@ -272,6 +281,8 @@ func setDesired(c *action.Call, in *autoscaling.SetDesiredCapacityType) (*autosc
 		return nil, invalid("New SetDesiredCapacity value %d is above max value %d for the AutoScalingGroup.", n, g.Max)
 	case n < g.Min:
 		return nil, invalid("New SetDesiredCapacity value %d is below min value %d for the AutoScalingGroup.", n, g.Min)
+	case val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
+		return nil, inCooldown(g)
 	case n != g.Desired:
 		g.Cause = userAsked(c.Now(), "explicitly set group desired capacity", g.Desired, n)
 		g.Desired = n
@@ -287,12 +298,12 @@ func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*a
 	}
 	ending := false
 	for m := range store.ScalingInstances.By(c, "group", g.ID) {
-		if ending = true; m.State != model.MemberTerminating && !val(in.ForceDelete) {
+		if ending = true; !m.State.Ending() && !val(in.ForceDelete) {
 			return nil, apierr.New("ResourceInUse", "You cannot delete an AutoScalingGroup while there are instances or pending Spot instance request(s) still in the group.")
 		}
 	}
 	if !ending {
-		return out, store.ScalingGroups.Delete(c.Tx, g.ID)
+		return out, removeGroup(c.Tx, g)
 	}
 	if !val(in.ForceDelete) {
 		return nil, apierr.New("ScalingActivityInProgress", "You cannot delete an AutoScalingGroup while there are scaling activities in progress for that group.")
@@ -300,6 +311,25 @@ func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*a
 	next := *g
 	next.Deleting, next.Min, next.Max, next.Desired = true, 0, 0, 0
 	return out, store.ScalingGroups.Put(c.Tx, &next)
+}
+
+// removeGroup deletes a group that has no instances, with the alarms of its policies.
+func removeGroup(tx *store.Tx, g *model.ScalingGroup) error {
+	for _, p := range g.Policies {
+		if err := removeAlarms(tx, g, p); err != nil {
+			return err
+		}
+	}
+	return store.ScalingGroups.Delete(tx, g.ID)
+}
+
+// groupsNamed returns the caller's group of a name, or without one all of them.
+func groupsNamed(c *action.Call, name *string) ([]*model.ScalingGroup, error) {
+	if name == nil {
+		return slices.Collect(store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))), nil
+	}
+	g, err := groupNamed(c, *name)
+	return []*model.ScalingGroup{g}, err
 }
 
 func describeGroups(c *action.Call, in *autoscaling.AutoScalingGroupNamesType) (*autoscaling.AutoScalingGroupsType, error) {
@@ -329,7 +359,9 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: str(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
 		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: str(g.Context),
 		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
-		ServiceLinkedRoleARN: new("arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"),
+		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
+		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
+		ServiceLinkedRoleARN:             new("arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"),
 	}
 	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
 	if g.Warmup >= 0 {
@@ -345,18 +377,45 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		out.Tags = append(out.Tags, toTag(g, t))
 	}
 	for m := range store.ScalingInstances.By(r, "group", g.ID) {
-		i := &autoscaling.Instance{
-			InstanceId: &m.ID, InstanceType: &m.Type, AvailabilityZone: &m.Zone, LifecycleState: new(string(m.State)), HealthStatus: new(health(m)), ProtectedFromScaleIn: &m.Protected,
+		if !m.State.Warmed() {
+			out.Instances = append(out.Instances, toInstance(m))
 		}
-		i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch)
-		out.Instances = append(out.Instances, i)
+	}
+	if out.MixedInstancesPolicy = kept[autoscaling.MixedInstancesPolicy](g.Mixed.Request); out.MixedInstancesPolicy != nil {
+		out.LaunchTemplate = nil
+	}
+	if out.WarmPoolConfiguration = toPool(g.Pool); out.WarmPoolConfiguration != nil {
+		out.WarmPoolSize = new(int64(store.ScalingInstances.Count(r, "group", g.ID) - len(out.Instances)))
+	}
+	if g.Maintenance.Max > 0 {
+		out.InstanceMaintenancePolicy = &autoscaling.InstanceMaintenancePolicy{MinHealthyPercentage: &g.Maintenance.Min, MaxHealthyPercentage: &g.Maintenance.Max}
+	}
+	for _, id := range g.TargetGroups {
+		out.TargetGroupARNs = append(out.TargetGroupARNs, id)
+		out.TrafficSources = append(out.TrafficSources, &autoscaling.TrafficSourceIdentifier{Identifier: &id, Type: new(sourceType)})
+	}
+	for _, name := range slices.Sorted(maps.Keys(g.Suspended)) {
+		out.SuspendedProcesses = append(out.SuspendedProcesses, &autoscaling.SuspendedProcess{ProcessName: &name, SuspensionReason: new(g.Suspended[name])})
+	}
+	for _, name := range g.Metrics {
+		out.EnabledMetrics = append(out.EnabledMetrics, &autoscaling.EnabledMetric{Metric: &name, Granularity: new(granularity)})
 	}
 	return out
 }
 
+func toInstance(m *model.ScalingInstance) *autoscaling.Instance {
+	i := &autoscaling.Instance{
+		InstanceId: &m.ID, InstanceType: &m.Type, AvailabilityZone: &m.Zone, LifecycleState: new(string(m.State)), HealthStatus: new(health(m)), ProtectedFromScaleIn: &m.Protected,
+	}
+	if i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch); m.Weight > 0 {
+		i.WeightedCapacity = new(strconv.Itoa(m.Weight))
+	}
+	return i
+}
+
 func toSource(s model.LaunchSource) (*autoscaling.LaunchTemplateSpecification, *string) {
-	if s.Configuration != "" {
-		return nil, &s.Configuration
+	if s.Template == "" {
+		return nil, str(s.Configuration)
 	}
 	return &autoscaling.LaunchTemplateSpecification{LaunchTemplateId: &s.Template, LaunchTemplateName: &s.TemplateName, Version: str(s.Version)}, nil
 }

@@ -1,17 +1,18 @@
 package autoscaling
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"iter"
 	"log/slog"
-	"slices"
 	"strconv"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/balancing"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
@@ -56,6 +57,9 @@ func (r *Runner) Hint(v store.View, w store.Write, hint func(string)) {
 	if _, b, _ := store.Boots.In(w); b != nil {
 		instance = b.Instance
 	}
+	if was, is, ok := store.Targets.In(w); ok {
+		instance = val(cmp.Or(is, was)).Target
+	}
 	if instance != "" {
 		if m := store.ScalingInstances.Get(v, instance); m != nil {
 			hint(m.Group)
@@ -97,124 +101,166 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 	}
 }
 
-// turn does all that is to be done of a group at the moment but launching, or else launches in one zone.
+// turn does the next steps of a group. One that may find no room comes alone.
 func (r *Runner) turn(ctx context.Context, tx *store.Tx, id string, now time.Time) error {
 	g := Look(tx, id)
 	if g == nil {
 		return nil
 	}
 	steps, _ := rules.Next(g, now)
+	c := &action.Call{Tx: tx, Context: ctx, Account: g.Account, Region: g.Region, Actor: meta.Actor, Identity: action.Identity{Account: g.Account, Region: g.Region, Service: "ec2", User: "root", Secure: true}}
 	for _, s := range steps {
-		if s.Do != rules.Launch {
-			if err := apply(tx, g, s, now); err != nil {
-				return err
-			}
+		var err error
+		switch {
+		case s.Do == rules.Launch:
+			err = r.launch(c, g, s, now)
+		case s.Do == rules.Wake:
+			err = r.wake(c, g, s, now)
+		case s.Instance == "":
+			err = changeGroup(tx, *store.ScalingGroups.Get(tx, id), s, now)
+		default:
+			err = changeMember(tx, g, s, now)
 		}
-	}
-	if len(steps) > 0 && !slices.ContainsFunc(steps, func(s rules.Step) bool { return s.Do != rules.Launch }) {
-		if err := r.launch(ctx, tx, g, steps[0], now); err != nil {
-			return &failed{steps[0].Zone, err}
+		if err != nil && (s.Do == rules.Launch || s.Do == rules.Wake) {
+			return &failed{s.Zone, err}
+		} else if err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// apply does a step that makes nothing.
-func apply(tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) error {
-	row := *store.ScalingGroups.Get(tx, g.ID)
+func changeGroup(tx *store.Tx, g model.ScalingGroup, s rules.Step, now time.Time) error {
 	switch s.Do {
 	case rules.Remove:
-		return store.ScalingGroups.Delete(tx, g.ID)
+		return removeGroup(tx, &g)
 	case rules.Recover:
-		row.Setbacks = rules.Recovered(&row, s.Zone)
-		return store.ScalingGroups.Put(tx, &row)
-	}
-	n := slices.IndexFunc(g.Members, func(m rules.Member) bool { return m.ID == s.Instance })
-	seen := &g.Members[n]
-	m := *store.ScalingInstances.Get(tx, s.Instance)
-	switch s.Do {
-	case rules.Serve:
-		if err := finish(tx, m.Activity, ""); err != nil {
+		g.Setbacks = rules.Recovered(&g, s.Zone)
+	case rules.RemovePool:
+		g.Pool = model.WarmPool{}
+	case rules.Cool:
+		g.Cooling, g.Cooled = 0, rules.After(now, g.Cooling)
+	case rules.Schedule:
+		runSchedule(&g, s.Name, now)
+	case rules.Progress:
+		if err := progress(tx, &g, *s.Refresh); err != nil {
 			return err
 		}
-		m.State, m.Since, m.Activity = model.MemberInService, now, ""
+	}
+	return store.ScalingGroups.Put(tx, &g)
+}
+
+func changeMember(tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) error {
+	row, m := *store.ScalingGroups.Get(tx, g.ID), *store.ScalingInstances.Get(tx, s.Instance)
+	switch s.Do {
+	case rules.Move:
+		if s.To == model.WarmedPending {
+			return depart(tx, &row, &m, s.To, "Moving EC2 instance to the warm pool: ", row.Cause)
+		}
+		return move(tx, &row, &m, s.To, now)
+	case rules.Expire:
+		return release(tx, &m, s.Name, hookNamed(&row, s.Name).Continue)
 	case rules.Condemn:
 		m.Unhealthy = s.Why
 	case rules.Terminate:
-		if m.Unhealthy != "" && rules.Short(seen, now) {
+		if seen := observe(tx, &row, &m); m.Unhealthy != "" && m.Unhealthy != byUser && rules.Short(&seen, now) {
 			row.Setbacks = rules.Failed(&row, m.Zone, true, now)
 			if err := store.ScalingGroups.Put(tx, &row); err != nil {
 				return err
 			}
 		}
-		at := tx.Now().UTC().Format(time.RFC3339)
-		cause := fmt.Sprintf("At %s an instance was taken out of service in response to %s.", at, s.Why)
-		if m.Unhealthy == "" && !row.Deleting {
-			n := serving(g)
-			cause = fmt.Sprintf("%s At %s an instance was taken out of service in response to %s, shrinking the capacity from %d to %d. At %[2]s instance %[6]s was selected for termination.", row.Cause, at, s.Why, n, row.Desired, m.ID)
+		cause := fmt.Sprintf("At %s an instance was taken out of service in response to %s.", stamp(now), s.Why)
+		if s.Why == rules.Difference {
+			cause = fmt.Sprintf("%s At %s an instance was taken out of service in response to %s, shrinking the capacity from %d to %d. At %[2]s instance %[6]s was selected for termination.", row.Cause, stamp(now), s.Why, capacity(g), row.Desired, m.ID)
 		}
-		_, err := leave(tx, &row, &m, cause)
-		return err
+		return leave(tx, &row, &m, cause)
 	case rules.End:
-		if i := store.Instances.Get(tx, m.ID); i != nil {
-			return lifecycle.Terminate(tx, i, false)
-		}
-		return nil
+		return lifecycle.Terminate(tx, store.Instances.Get(tx, m.ID), false)
 	case rules.Forget:
-		if err := finish(tx, m.Activity, ""); err != nil {
-			return err
+		var err error
+		if m.State == model.MemberDetaching {
+			err = setGroupTag(tx, m.ID, "")
+		} else {
+			err = announce(tx, &row, &m, "EC2 Instance Terminate Successful", map[string]string{"ActivityId": m.Activity})
 		}
-		return store.ScalingInstances.Delete(tx, m.ID)
+		return errors.Join(err, finish(tx, m.Activity, ""), store.ScalingInstances.Delete(tx, m.ID))
 	}
 	return store.ScalingInstances.Put(tx, &m)
 }
 
-// serving counts the instances that are not on their way out.
-func serving(g *rules.Group) (n int) {
+// capacity counts the units that are in service, or on their way there.
+func capacity(g *rules.Group) (n int) {
 	for _, m := range g.Members {
-		if m.State != model.MemberTerminating {
-			n++
+		if m.State.Counts() {
+			n += m.Units()
 		}
 	}
 	return n
 }
 
-// launch makes instances as RunInstances does, and puts them into the group.
-func (r *Runner) launch(ctx context.Context, tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) error {
-	in, from, err := order(tx, g.ScalingGroup, s.Zone, s.Count)
+// ec2 calls one of EC2's actions.
+func (r *Runner) ec2(c *action.Call, name string, in wire.Input) (wire.Output, error) {
+	a, err := r.Registry.Find(wire.EC2, name)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	run, err := r.Registry.Find(wire.EC2, "RunInstances")
-	if err != nil {
-		return err
+	return a.Call(c, in)
+}
+
+// launch makes instances of the first sort that there is room for, as RunInstances does.
+func (r *Runner) launch(c *action.Call, g *rules.Group, s rules.Step, now time.Time) (noRoom error) {
+	settings := g.Launching()
+	for _, option := range optionsOf(settings) {
+		in, from, err := order(c, settings, s.Zone, s.Count, option)
+		if err != nil {
+			return err
+		}
+		if s.Spot {
+			in.InstanceMarketOptions = spotAt(settings.Mixed.MaxPrice)
+		}
+		out, err := r.ec2(c, "RunInstances", in)
+		if apierr.Is(err, "InsufficientInstanceCapacity") || apierr.Is(err, "SpotMaxPriceTooLow") { // nothing was written
+			noRoom = err
+			continue
+		} else if err != nil {
+			return err
+		}
+		return launched(c.Tx, g, s, out.(*gen.Reservation).Instances, model.ScalingInstance{Launch: from, Weight: option.Weight, State: s.To, Since: now, Joined: now})
 	}
-	c := &action.Call{Tx: tx, Context: ctx, Account: g.Account, Region: g.Region, Actor: meta.Actor, Identity: action.Identity{Account: g.Account, Region: g.Region, Service: "ec2", User: "root", Secure: true}}
-	out, err := run.Call(c, in)
-	if err != nil {
-		return err
-	}
-	row := *store.ScalingGroups.Get(tx, g.ID)
+	return noRoom
+}
+
+// launched puts new instances into their group.
+func launched(tx *store.Tx, g *rules.Group, s rules.Step, made []*gen.Instance, like model.ScalingInstance) error {
+	row := *g.ScalingGroup
 	if b := rules.Failing(&row, s.Zone); b != nil && !b.Died {
 		row.Setbacks = rules.Recovered(&row, s.Zone)
 		if err := store.ScalingGroups.Put(tx, &row); err != nil {
 			return err
 		}
 	}
-	made, before := out.(*gen.Reservation).Instances, serving(g)
-	cause := fmt.Sprintf("%s At %s an instance was started in response to a difference between desired and actual capacity, increasing the capacity from %d to %d.", row.Cause, tx.Now().UTC().Format(time.RFC3339), before, before+len(made))
+	what, cause := "Launching a new EC2 instance: ", fmt.Sprintf("At %s an instance was started in response to %s", stamp(tx.Now()), s.Why)
+	if s.To.Warmed() {
+		what = "Launching a new EC2 instance into warm pool: "
+	} else if s.Why == rules.Difference {
+		cause = fmt.Sprintf("%s %s, increasing the capacity from %d to %d", row.Cause, cause, capacity(g), capacity(g)+len(made)*like.Units())
+	}
 	for _, x := range made {
-		i := *store.Instances.Get(tx, *x.InstanceId)
-		i.Tags = i.Tags.Clone()
-		i.Tags[GroupTag] = g.Name
-		m := &model.ScalingInstance{ID: i.ID, Owned: g.Owned, Group: g.ID, Zone: i.Zone, Type: i.Type, Launch: from, State: model.MemberPending, Since: now, Joined: now, Protected: g.Protect}
-		a := begin(tx, g.ScalingGroup, m, "Launching a new EC2 instance: "+i.ID, cause)
-		m.Activity = a.ID
-		if err := errors.Join(store.Instances.Put(tx, &i), store.ScalingInstances.Put(tx, m), store.ScalingActivities.Put(tx, a)); err != nil {
+		if err := join(tx, &row, store.Instances.Get(tx, *x.InstanceId), like, what, cause+"."); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// wake starts an instance of the warm pool.
+func (r *Runner) wake(c *action.Call, g *rules.Group, s rules.Step, now time.Time) error {
+	if _, err := r.ec2(c, "StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{s.Instance}}); err != nil {
+		return err
+	}
+	m := *store.ScalingInstances.Get(c, s.Instance)
+	m.State, m.Since, m.Origin = model.MemberPending, now, model.PlacePool
+	return record(c.Tx, g.ScalingGroup, &m, "Launching a new EC2 instance from warm pool: ", fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(now), rules.Difference))
 }
 
 // setBack notes a launch that failed, which says when the zone is tried again.
@@ -235,8 +281,8 @@ func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a))
 }
 
-// observe returns an instance of a group with what EC2 knows about it.
-func observe(r store.Reader, m *model.ScalingInstance) rules.Member {
+// observe returns an instance of a group with what EC2 and load balancers know about it.
+func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) rules.Member {
 	out := rules.Member{ScalingInstance: m, EC2: model.StateTerminated, Launched: m.Joined, Ended: true}
 	number, _ := strconv.ParseInt(m.Launch.Version, 10, 64)
 	if v := store.LaunchTemplateVersions.Get(r, store.TemplateVersion(m.Launch.Template, number)); v != nil {
@@ -251,8 +297,17 @@ func observe(r store.Reader, m *model.ScalingInstance) rules.Member {
 	}
 	out.EC2, out.Launched = lifecycle.State(r, i), i.Created
 	out.Ended = model.StateReasonOf(i).Code == "Client.UserInitiatedShutdown"
-	if b := lifecycle.Boot(r, i); b != nil && b.Impaired != "" {
-		out.Impaired = b.ImpairedSince
+	out.Spot, out.AtRisk = i.Spot.Request != "", !i.Spot.AtRisk.IsZero()
+	out.Impaired, out.Lost = lifecycle.ImpairedSince(r, i), !val(store.Hosts.Get(r, val(lifecycle.Boot(r, i)).Host)).Up
+	for _, group := range g.TargetGroups {
+		switch balancing.HealthOf(r, group, m.ID).State {
+		case balancing.Initial:
+			out.Unchecked = true
+		case balancing.Unhealthy:
+			out.Failing = true
+		case balancing.Draining:
+			out.Draining = true
+		}
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package autoscaling
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -65,9 +66,9 @@ func versionOf(r store.Reader, s model.LaunchSource) (*model.LaunchTemplateVersi
 }
 
 // order is the request by which a group has instances made in a zone, and what they will have been made from.
-func order(r store.Reader, g *model.ScalingGroup, zone string, n int) (*gen.RunInstancesRequest, model.LaunchSource, error) {
+func order(r store.Reader, g *model.ScalingGroup, zone string, n int, option model.LaunchOption) (*gen.RunInstancesRequest, model.LaunchSource, error) {
 	in := &gen.RunInstancesRequest{}
-	from := g.Launch
+	from := cmp.Or(option.Launch, g.Launch)
 	if from.Configuration != "" {
 		l := configurationNamed(r, g.Owned, from.Configuration)
 		if l == nil {
@@ -88,6 +89,9 @@ func order(r store.Reader, g *model.ScalingGroup, zone string, n int) (*gen.RunI
 		if err := json.Unmarshal(v.Parameters, said); err != nil {
 			return nil, from, err
 		}
+		if m := said.InstanceMarketOptions; m != nil && (val(val(m.SpotOptions).SpotInstanceType) == "persistent" || g.Mixed.Request != "" || g.Pool.State != "") {
+			return nil, from, invalid("Incompatible launch template: a group's Spot requests are one-time, and with a mixed instances policy or a warm pool its template has no market options.")
+		}
 		// What the group has to say goes before the template, each parameter as a whole: so those are taken over.
 		in.LaunchTemplate = &gen.LaunchTemplateSpecification{LaunchTemplateId: &from.Template, Version: &from.Version}
 		in.Placement, in.NetworkInterfaces = said.Placement, said.NetworkInterfaces
@@ -96,6 +100,7 @@ func order(r store.Reader, g *model.ScalingGroup, zone string, n int) (*gen.RunI
 		})
 	}
 	in.MinCount, in.MaxCount = new(int64(1)), new(int64(n))
+	in.InstanceType = cmp.Or(str(option.Type), in.InstanceType)
 	place(r, g, in, zone)
 	in.TagSpecifications = withTags(in.TagSpecifications, g.Tags)
 	return in, from, nil
@@ -161,6 +166,9 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	in := &gen.RunInstancesRequest{
 		ImageId: l.ImageId, KeyName: l.KeyName, InstanceType: l.InstanceType, KernelId: l.KernelId, RamdiskId: l.RamdiskId, EbsOptimized: l.EbsOptimized, UserData: l.UserData,
 	}
+	if val(l.SpotPrice) != "" {
+		in.InstanceMarketOptions = spotAt(*l.SpotPrice)
+	}
 	groups := func(in *gen.RunInstancesRequest) { in.SecurityGroupIds = l.SecurityGroups }
 	if !slices.ContainsFunc(l.SecurityGroups, func(s string) bool { return strings.HasPrefix(s, "sg-") }) {
 		groups = func(in *gen.RunInstancesRequest) { in.SecurityGroups = l.SecurityGroups }
@@ -198,15 +206,17 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 // try looks up all that a group's launches name, so that a mistake is told to who makes it.
 func (a *API) try(c *action.Call, g *model.ScalingGroup) error {
 	for _, zone := range g.Zones {
-		if err := a.tryIn(c, g, zone); err != nil {
-			return err
+		for _, option := range optionsOf(g) {
+			if err := a.tryIn(c, g, zone, option); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string) error {
-	in, _, err := order(c, g, zone, 1)
+func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string, option model.LaunchOption) error {
+	in, _, err := order(c, g, zone, 1, option)
 	if err != nil {
 		return err
 	}
@@ -227,16 +237,16 @@ func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string) error {
 
 // launchAccess is what who makes a group has to be allowed besides: to launch what it launches.
 func (a *API) launchAccess(c *action.Call, g *model.ScalingGroup) []wire.Resource {
-	zone := ""
-	if len(g.Zones) > 0 {
-		zone = g.Zones[0]
+	run, err := a.registry.Find(wire.EC2, "RunInstances")
+	if err != nil {
+		return nil
 	}
-	in, _, err := order(c, g, zone, 1)
-	run, found := a.registry.Find(wire.EC2, "RunInstances")
-	if err != nil || found != nil {
-		return nil // the action says so
+	var out []wire.Resource
+	for _, option := range optionsOf(g) {
+		if in, _, err := order(c, g, cmp.Or(g.Zones...), 1, option); err == nil { // else the action says so
+			out = append(out, a.registry.Resources(run, c, in)...)
+		}
 	}
-	out := a.registry.Resources(run, c, in)
 	for i := range out {
 		if out[i].Action == "" {
 			out[i].Action = "ec2:RunInstances"

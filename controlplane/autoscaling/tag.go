@@ -2,11 +2,62 @@ package autoscaling
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
 )
+
+func registerTags(r *registry) {
+	wire.Handle(r, writes("CreateOrUpdateTags", groupResource), func(c *action.Call, in *autoscaling.CreateOrUpdateTagsType) (*autoscaling.CreateOrUpdateTagsResult, error) {
+		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) (err error) {
+			g.Tags, err = tagged(g.Tags, []*autoscaling.Tag{t}, g.Name)
+			return err
+		})
+	})
+	wire.Handle(r, writes("DeleteTags", groupResource), func(c *action.Call, in *autoscaling.DeleteTagsType) (*autoscaling.DeleteTagsResult, error) {
+		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) error {
+			g.Tags = without(g.Tags, func(o model.ScalingTag) bool { return o.Key == *t.Key })
+			return nil
+		})
+	})
+	wire.Handle(r, reads("DescribeTags", groupResource), describeTags)
+}
+
+func eachTag(c *action.Call, tags []*autoscaling.Tag, change func(*model.ScalingGroup, *autoscaling.Tag) error) error {
+	if len(tags) > maxTags {
+		return invalid("A request may have at most %d tags.", maxTags)
+	}
+	for _, t := range tags {
+		if err := edit(c, t.ResourceId, func(g *model.ScalingGroup) error { return change(g, t) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscaling.TagsType, error) {
+	names := []string{"auto-scaling-group", "key", "value", "propagate-at-launch"}
+	if len(in.Filters) > maxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, val(f.Name)) }) {
+		return nil, invalid("There may be %d filters, of these types: %s.", maxTags, strings.Join(names, ", "))
+	}
+	var all []*autoscaling.TagDescription
+	groups, _ := groupsNamed(c, nil)
+	for _, g := range groups {
+		for _, t := range g.Tags {
+			all = append(all, toTag(g, t))
+		}
+	}
+	rows, next, err := pageOf(c, "DescribeTags", without(all, func(t *autoscaling.TagDescription) bool {
+		values := []string{*t.ResourceId, *t.Key, *t.Value, strconv.FormatBool(*t.PropagateAtLaunch)}
+		return slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !wanted(f.Values, values[slices.Index(names, *f.Name)]) })
+	}), func(t *autoscaling.TagDescription) string { return store.Key(*t.ResourceId, *t.Key) }, in.MaxRecords, in.NextToken)
+	return &autoscaling.TagsType{Tags: rows, NextToken: next}, err
+}
 
 // tagged returns tags with others set.
 func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]model.ScalingTag, error) {

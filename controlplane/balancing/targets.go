@@ -188,16 +188,16 @@ func Of(r store.Reader, t *model.Target) Health {
 			return Health{Unused, "Target.InvalidState", "Target is in the " + s.Name + " state"}
 		}
 	}
-	return seen(g, t)
+	return seen(g, seenBy(r, b.ID, t))
 }
 
 // seen sums up what nodes say of a target: one that a node finds healthy gets requests.
-func seen(g *model.TargetGroup, t *model.Target) Health {
+func seen(g *model.TargetGroup, byNode map[string]model.TargetSeen) Health {
 	out := Health{Initial, "Elb.InitialHealthChecking", "Initial health checks in progress"}
-	if len(t.Seen) == 0 {
+	if len(byNode) == 0 {
 		out = Health{Initial, "Elb.RegistrationInProgress", "Target registration is in progress"}
 	}
-	for _, s := range t.Seen {
+	for _, s := range byNode {
 		switch {
 		case s.State == Healthy && g.Check.Off:
 			return Health{Unavailable, "Target.HealthCheckDisabled", "Health checks are not enabled for this target"}

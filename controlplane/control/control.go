@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/balancing"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/schedule"
@@ -75,6 +76,9 @@ func (c *Control) loops() []Loop {
 			})},
 		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
 		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
+		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
+		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
+			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
 			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.TendPeering(tx, id) })},
 		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Rarely: 6},
@@ -177,6 +181,12 @@ func hintInstance(v store.View, w store.Write, hint func(string)) {
 		for b := range store.Boots.By(v, "host", was.ID) {
 			hint(b.Instance)
 		}
+	}
+}
+
+func hintTarget(_ store.View, w store.Write, hint func(string)) {
+	if _, t, _ := store.Targets.In(w); t != nil {
+		hint(t.ID)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 )
@@ -24,7 +25,7 @@ const (
 	ofHost     sourceKind = iota // its own row
 	ofBoots                      // an instance's boots on the host
 	ofVolume                     //
-	ofNAT                        // a NAT gateway, or an instance connect endpoint
+	ofNAT                        // a row of lifecycle.BoxTables
 	ofStray                      //
 	ofSnapshot                   // one that is to be made
 	ofExport                     // an image that is to be written into a bucket
@@ -38,8 +39,9 @@ func sources(x store.Write) iter.Seq2[string, source] {
 			each(store.Volumes, x, func(v *model.Volume) bool {
 				return !slices.ContainsFunc(v.Hosts(), func(h string) bool { return !yield(h, source{ofVolume, v.ID}) })
 			}) &&
-			each(store.NATGateways, x, func(g *model.NATGateway) bool { return yield(g.Host, source{ofNAT, g.ID}) }) &&
-			each(store.ConnectEndpoints, x, func(g *model.NATGateway) bool { return yield(g.Host, source{ofNAT, g.ID}) }) &&
+			!slices.ContainsFunc(lifecycle.BoxTables, func(t *store.Table[model.NATGateway]) bool {
+				return !each(t, x, func(g *model.NATGateway) bool { return yield(g.Host, source{ofNAT, g.ID}) })
+			}) &&
 			each(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{ofStray, s.ID}) }) &&
 			each(store.Snapshots, x, func(s *model.Snapshot) bool {
 				return !s.Busy() || yield(s.Host, source{ofSnapshot, s.ID}) && yield(s.Host, source{ofLine, s.Line})

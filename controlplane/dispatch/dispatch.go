@@ -19,6 +19,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/controlplane/balancing"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
@@ -369,6 +370,11 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
 		})
 		if err != nil && !errors.Is(err, lifecycle.ErrStale) {
+			return err
+		}
+	}
+	for _, n := range r.Nodes {
+		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) }); err != nil {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -69,11 +70,10 @@ func (s *sets) enter(host string, as form) *hostSet {
 	for v := range store.Volumes.By(s.view, "host", host) {
 		s.soil(h.part(source{ofVolume, v.ID}))
 	}
-	for g := range store.NATGateways.By(s.view, "host", host) {
-		s.soil(h.part(source{ofNAT, g.ID}))
-	}
-	for g := range store.ConnectEndpoints.By(s.view, "host", host) {
-		s.soil(h.part(source{ofNAT, g.ID}))
+	for _, table := range lifecycle.BoxTables {
+		for g := range table.By(s.view, "host", host) {
+			s.soil(h.part(source{ofNAT, g.ID}))
+		}
 	}
 	for x := range store.Strays.By(s.view, "host", host) {
 		s.soil(h.part(source{ofStray, x.ID}))

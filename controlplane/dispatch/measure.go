@@ -54,18 +54,25 @@ func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Ow
 		}
 		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
 		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
-			metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", store.ScalingGroups.Get(v, in.Group).Name))
+			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup { // a guest that boots is busy
+				metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", g.Name))
+			}
 		}
 		return i.Owned, metrics
 	}
 	if volume := store.Volumes.Get(v, m.Of); volume != nil && volume.Host == host {
 		return volume.Owned, []model.Metric{metric.Named("AWS/EBS", "", "VolumeId", volume.ID)}
 	}
+	if n := store.BalancerNodes.Get(v, m.Of); n != nil && n.Host == host {
+		return n.Owned, balancerMetrics(n.Balancer, m.TargetGroup)
+	}
 	return owner, nil
 }
 
 func unitOf(name string) string {
 	switch {
+	case name == "TargetResponseTime":
+		return "Seconds"
 	case strings.HasSuffix(name, "Utilization"), name == "CPUSteal":
 		return "Percent"
 	case strings.HasSuffix(name, "Bytes"), name == "NetworkIn", name == "NetworkOut":

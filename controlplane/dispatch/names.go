@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -23,6 +24,13 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
 		for i, public := range publicNames(v, n) {
 			out[i].PublicName = public
+		}
+	}
+	if n.Kind != "" {
+		if node := lifecycle.BoxOf(a.r, n.ID); node != nil && node.Balancer != "" && node.State == model.NATAvailable {
+			if b := store.LoadBalancers.Get(a.r, node.Balancer); b != nil {
+				out = append(out, &agentpb.Name{Ip: n.PrivateIP.String(), PublicName: b.DNSName()})
+			}
 		}
 	}
 	return out

@@ -8,7 +8,6 @@ import (
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -33,9 +32,9 @@ func works(g *model.NATGateway) bool {
 	return g.Host != "" && (g.State == model.NATPending || g.State == model.NATAvailable)
 }
 
-// nat puts a NAT gateway or an instance connect endpoint whose work this host does, or is to have done with.
+// nat puts a row of lifecycle.BoxTables whose work this host does, or is to have done with.
 func (a *assigner) nat(id string) (there bool) {
-	g, endpoint := lifecycle.Boxes(id).Get(a.r, id), ids.Valid(ids.ConnectEndpoint, id)
+	g, endpoint := lifecycle.Boxes(id).Get(a.r, id), lifecycle.Boxes(id) != store.NATGateways
 	if g == nil || g.Host != a.host {
 		return false
 	}
@@ -52,7 +51,7 @@ func (a *assigner) nat(id string) (there bool) {
 	}
 	i := toInterface(n)
 	i.SourceDestCheck = endpoint
-	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint}}})
+	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone)}}})
 	return true
 }
 

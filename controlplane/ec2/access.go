@@ -21,7 +21,9 @@ import (
 // look at only if the request tags it; the others are those that the request names. None means
 // that policies can say "*" alone. What only looks at things is not here: none, too.
 var access = map[string]string{
-	"RunInstances": "+instance", // and all that launchAccess finds
+	"RunInstances":         "+instance", // and all that launchAccess finds
+	"RequestSpotInstances": "+spot-instances-request", "CancelSpotInstanceRequests": "spot-instances-request",
+	"CreateFleet": "+fleet", "ModifyFleet": "fleet", "DeleteFleets": "fleet", "DescribeFleetInstances": "fleet",
 
 	"StartInstances": "instance", "StopInstances": "instance", "RebootInstances": "instance", "TerminateInstances": "instance", "GetConsoleOutput": "instance", "GetConsoleScreenshot": "instance",
 	"GetPasswordData": "instance", "MonitorInstances": "instance", "UnmonitorInstances": "instance", "SendDiagnosticInterrupt": "instance",
@@ -145,6 +147,12 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 	switch in := in.(type) {
 	case *gen.RunInstancesRequest:
 		a.launchAccess(r, in)
+	case *gen.RequestSpotInstancesRequest:
+		a.laterAccess(r, "ec2:RequestSpotInstances", spotLaunch(in))
+	case *gen.CreateFleetRequest:
+		a.fleetAccess(r, in.LaunchTemplateConfigs)
+	case *gen.ModifyFleetRequest:
+		a.fleetAccess(r, in.LaunchTemplateConfigs)
 	case *gen.AssociateIamInstanceProfileRequest:
 		r.newProfile(in.IamInstanceProfile)
 	case *gen.ReplaceIamInstanceProfileAssociationRequest:

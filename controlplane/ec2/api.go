@@ -84,6 +84,8 @@ func Register(r *wire.Registry[*action.Call], deps Deps) {
 	a := &API{deps: deps}
 	a.registerInstanceTypes(r)
 	a.registerLaunch(r)
+	a.registerSpot(r)
+	a.registerFleets(r)
 	a.registerUefiData(r)
 	a.registerLaunchTemplates(r)
 	a.registerInstances(r)

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/ec2"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/schedule"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/sts"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -38,6 +39,7 @@ type cloud struct {
 	account string
 	region  string
 	image   string
+	market  ec2.Market
 	console func(host, instance string, latest bool) ([]byte, time.Time, error)
 }
 
@@ -51,7 +53,8 @@ func newCloudOf(t testing.TB, quotas map[string]int) *cloud { return makeCloud(t
 func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud {
 	c := &cloud{t: t, db: store.NewMemory(), reg: wire.NewRegistry[*action.Call](wire.EC2, wire.STS), account: me, region: region}
 	sts.Register(c.reg)
-	ec2.Register(c.reg, ec2.Deps{
+	deps := ec2.Deps{
+		Placement: schedule.Policy{SpotReserve: 8},
 		Regions: []ec2.Region{
 			{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}},
 			{Name: "us-east-1", Zones: []ec2.Zone{{Name: "us-east-1a", ID: "use1-az1"}}},
@@ -64,7 +67,9 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud
 		Variables: func(_ context.Context, host, instance string) ([]byte, error) {
 			return []byte(host + " " + instance), nil
 		},
-	})
+	}
+	ec2.Register(c.reg, deps)
+	c.market = ec2.NewMarket(deps)
 	c.update(func(tx *store.Tx) error {
 		for _, account := range []string{me, other} {
 			if err := ec2.EnsureAccountNetwork(tx, account, region, []string{zoneA, zoneB}); err != nil {

@@ -13,6 +13,7 @@ import (
 func TestDocumentedFilters(t *testing.T) {
 	c := newCloud(t)
 	c.running()
+	c.askSpot()
 	file, err := os.ReadFile(filepath.Join("testdata", "filters.txt"))
 	if err != nil {
 		t.Fatal(err)

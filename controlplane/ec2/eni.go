@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/controlplane/wire/gen"
+	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
 )
 
@@ -184,11 +185,36 @@ const kindNAT = "nat_gateway"
 // kindConnect is the Kind of interfaces that instance connect endpoints have.
 const kindConnect = "ec2_instance_connect_endpoint"
 
-func interfaceType(i *model.Interface) string { return nonEmpty(i.Kind, "interface") }
+// kindALB is shown as "interface", as on EC2.
+const kindALB, kindNLB = "load_balancer", "network_load_balancer"
+
+func interfaceType(i *model.Interface) string {
+	if i.Kind == "" || i.Kind == kindALB {
+		return "interface"
+	}
+	return i.Kind
+}
+
+// BalancerInterface makes the interface of a load balancer's node.
+func BalancerInterface(tx *store.Tx, b *model.LoadBalancer, at model.BalancerSubnet, description string) (*model.Interface, error) {
+	s := store.Subnets.Get(tx, at.Subnet)
+	if s == nil || slices.ContainsFunc(b.Groups, func(id string) bool { return store.SecurityGroups.Get(tx, id) == nil }) {
+		return nil, apierr.New("InvalidParameterValue", "The subnet %s or a security group of the load balancer has been deleted.", at.Subnet)
+	}
+	eni, err := createInterface(tx, b.Owned, interfaceSpec{Subnet: s, PrivateIP: at.Address, Groups: b.Groups, SourceDestCheck: true, AutoPublicIP: !b.Internal, Description: description})
+	if err != nil {
+		return nil, err
+	}
+	next := *eni
+	if next.Kind = kindALB; b.Type == model.BalancerNetwork {
+		next.Kind = kindNLB
+	}
+	return &next, store.Interfaces.Put(tx, &next)
+}
 
 // requesterManaged reports whether an interface belongs to a service, which alone may
 // change it.
-func requesterManaged(i *model.Interface) bool { return i.Kind == kindNAT || i.Kind == kindConnect }
+func requesterManaged(i *model.Interface) bool { return i.Kind != "" && i.Kind != "interface" }
 
 func requesterID(i *model.Interface) *string {
 	if !requesterManaged(i) {

@@ -44,6 +44,8 @@ var (
 	insightsAnalysisKind   = idKind{ids.InsightsResult, "InvalidNetworkInsightsAnalysisId.Malformed", "InvalidNetworkInsightsAnalysisId.NotFound", "network insights analysis ID", false}
 	egressOnlyKind         = idKind{ids.EgressOnly, "InvalidEgressOnlyInternetGatewayId.Malformed", "InvalidEgressOnlyInternetGatewayId.NotFound", "egress only internet gateway ID", false}
 	natKind                = idKind{ids.NATGateway, "NatGatewayMalformed", "NatGatewayNotFound", "NAT gateway", false}
+	spotRequestKind        = idKind{ids.SpotRequest, "InvalidSpotInstanceRequestID.Malformed", "InvalidSpotInstanceRequestID.NotFound", "spot instance request ID", true}
+	fleetKind              = idKind{ids.Fleet, "InvalidFleetId.Malformed", "InvalidFleetId.NotFound", "fleet ID", false}
 	connectEndpointKind    = idKind{ids.ConnectEndpoint, "InvalidInstanceConnectEndpointId.Malformed", "InvalidInstanceConnectEndpointId.NotFound", "instance connect endpoint ID", false}
 	cidrReservationKind    = idKind{ids.CIDRReservation, "InvalidSubnetCidrReservationID.Malformed", "InvalidSubnetCidrReservationID.NotFound", "subnet CIDR reservation ID", false}
 	peeringKind            = idKind{ids.Peering, "InvalidVpcPeeringConnectionId.Malformed", "InvalidVpcPeeringConnectionID.NotFound", "vpcPeeringConnection ID", false}

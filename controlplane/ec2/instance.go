@@ -171,6 +171,9 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		MaintenanceOptions:      &gen.InstanceMaintenanceOptions{AutoRecovery: new(autoRecovery(i))},
 		CurrentInstanceBootMode: new(currentBootMode(i.Instance)), TpmSupport: tpmSupport(i.Instance),
 	}
+	if i.Spot.Request != "" {
+		out.InstanceLifecycle, out.SpotInstanceRequestId = new("spot"), &i.Spot.Request
+	}
 	if mode := bootMode(i); mode != nil {
 		out.BootMode = &mode[0]
 	}

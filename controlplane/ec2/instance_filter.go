@@ -28,6 +28,8 @@ func instanceFields() map[string]instanceField {
 		"hypervisor":                          always[*instanceRow]("xen"),
 		"image-id":                            func(i *instanceRow) []string { return stringValue(i.ImageID) },
 		"instance-id":                         func(i *instanceRow) []string { return stringValue(i.ID) },
+		"instance-lifecycle":                  func(i *instanceRow) []string { return stringValue(map[bool]string{true: "spot"}[i.Spot.Request != ""]) },
+		"spot-instance-request-id":            func(i *instanceRow) []string { return stringValue(i.Spot.Request) },
 		"instance-state-code":                 func(i *instanceRow) []string { return intStr(i.state.Code) },
 		"instance-state-name":                 func(i *instanceRow) []string { return stringValue(i.state.Name) },
 		"instance-type":                       func(i *instanceRow) []string { return stringValue(i.Type) },
@@ -87,9 +89,9 @@ func instanceFields() map[string]instanceField {
 	}
 	for _, name := range []string{
 		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-resource-group-arn",
-		"instance-lifecycle", "ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal", "outpost-arn",
+		"ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal", "outpost-arn",
 		"platform", "product-code", "product-code.type", "ramdisk-id", "requester-id",
-		"spot-instance-request-id", "tpm-support",
+		"tpm-support",
 	} {
 		all[name] = noValue[*instanceRow]
 	}

@@ -99,6 +99,9 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	}
 	next := *i
 	next.Store = kind.Store
+	if err := a.spotAgain(c, &next, kind); err != nil {
+		return err
+	}
 	spot, err := a.placeStart(c, &next, kind)
 	if err != nil {
 		return err
@@ -119,7 +122,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := a.assignPublic(c, next.Interfaces); err != nil {
 		return err
 	}
-	return lifecycle.BeginIn(c.Tx, &next, kind.size(), spot)
+	return a.begin(c, &next, kind, spot)
 }
 
 // placeStart finds room for a start where the instance's volumes are, or else where they can be
@@ -163,8 +166,11 @@ func (a *API) placeNearVolumes(c *action.Call, i *model.Instance, request schedu
 			place, why = found, reason
 		}
 		if len(found.Spots) > 0 {
-			break
+			return place, why
 		}
+	}
+	if i.Spot.Request == "" {
+		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
 	return place, why
 }
@@ -180,6 +186,8 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation. Launch it with HibernationOptions.Configured.", i.ID)
 		case val(in.Hibernate) && i.Effective() == model.WantRunning && !settledGuest(c, i):
 			return apierr.New("IncorrectInstanceState", "The instance '%s' is not ready to hibernate: it is starting or moving, or a device is being attached or detached. Try again in a moment.", i.ID)
+		case i.Spot.Request != "" && !val(store.SpotRequests.Get(c, i.Spot.Request)).Persistent:
+			return apierr.New("UnsupportedOperation", "You can't stop the Spot Instance '%s' because it is associated with a one-time Spot Instance request.", i.ID)
 		case i.NoAPIStop:
 			return apierr.New("OperationNotPermitted", "The instance '%s' may not be stopped. Modify its 'disableApiStop' instance attribute and try again.", i.ID)
 		}

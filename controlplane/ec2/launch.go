@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 )
 
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no Spot nor IPv6"}, a.runInstances)
+	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no IPv6"}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
 	wire.TokenScope(r, "RunInstances", zoneOfLaunch)
@@ -56,6 +57,7 @@ type launch struct {
 	place    model.Placement
 	profile  *model.InstanceProfile // nil: the guests have no role
 	firmware []string               // what the guests start by; none is a BIOS
+	spot     *model.SpotRequest     // nil: on demand. Without an id, each instance gets one like it
 	ids      []string               // of the instances, by launch index
 }
 
@@ -95,6 +97,11 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 	if err != nil {
 		return nil, err
 	}
+	return a.launchAt(c, l, place)
+}
+
+// launchAt makes the instances. Nothing is written before it.
+func (a *API) launchAt(c *action.Call, l *launch, place schedule.Placement) (*gen.Reservation, error) {
 	if err := a.settleNetwork(l, c, place.Zone); err != nil {
 		return nil, err
 	}
@@ -201,7 +208,11 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.userData, err = userData(in.UserData); err != nil {
 		return nil, err
 	}
-	if l.tags, err = parseTagSpecs(in.TagSpecifications, "instance", "volume", "network-interface"); err != nil {
+	tagged := []string{"instance", "volume", "network-interface"}
+	if in.InstanceMarketOptions != nil {
+		tagged = append(tagged, spotRequests.name)
+	}
+	if l.tags, err = parseTagSpecs(in.TagSpecifications, tagged...); err != nil {
 		return nil, err
 	}
 	l.tags["instance"] = fromTemplate(l.tags["instance"], in.LaunchTemplate)
@@ -218,8 +229,10 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := a.resolveNetwork(c, l); err != nil {
 		return nil, err
 	}
-	l.place, err = a.resolvePlacement(c, l)
-	return l, err
+	if l.place, err = a.resolvePlacement(c, l); err != nil {
+		return nil, err
+	}
+	return l, resolveMarket(c, l)
 }
 
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.
@@ -281,6 +294,13 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 	if len(zones) == 0 {
 		return schedule.Placement{}, apierr.New("InsufficientFreeAddressesInSubnet", "The specified subnet does not have enough free addresses to satisfy the request.")
 	}
+	var spare map[string]int
+	if l.spot != nil {
+		if spare, err = a.spareRoom(c, l.spot, l.kind, zones, least); err != nil {
+			return schedule.Placement{}, err
+		}
+		zones = slices.Sorted(maps.Keys(spare))
+	}
 	request, err := a.placementRequest(c, l.place, l.kind, zones)
 	if err != nil {
 		return schedule.Placement{}, err
@@ -293,6 +313,12 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 	}
 	request.Hosts = both(request.Hosts, near)
 	place, why := a.placeByFirmware(c, l, request)
+	if l.spot != nil {
+		place.Spots = place.Spots[:min(len(place.Spots), spare[place.Zone])]
+	} else if len(place.Spots) == 0 {
+		request.Firmware = l.firmware
+		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
+	}
 	if len(place.Spots) == 0 {
 		return place, noRoom(l.place, l.kind.Name, zones, why)
 	}
@@ -350,10 +376,18 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 	if err := a.makeVolumes(c, l, i, spot.Host); err != nil {
 		return err
 	}
-	if err := store.Instances.Put(c.Tx, i); err != nil {
+	if err := errors.Join(fulfil(c, l.spot, i), store.Instances.Put(c.Tx, i)); err != nil {
 		return err
 	}
-	return lifecycle.BeginIn(c.Tx, i, l.kind.size(), spot)
+	return a.begin(c, i, l.kind, spot)
+}
+
+// begin gives an instance its next boot.
+func (a *API) begin(c *action.Call, i *model.Instance, kind *InstanceType, at schedule.Assignment) error {
+	if err := lifecycle.BeginIn(c.Tx, i, kind.size(), at); err != nil {
+		return err
+	}
+	return lifecycle.Reclaim(c.Tx, a.deps.Placement, i)
 }
 
 // assignPublic gives interfaces that want one a public address.

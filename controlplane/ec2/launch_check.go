@@ -205,8 +205,6 @@ func refuse(in *gen.RunInstancesRequest) error {
 		return apierr.New("InvalidARIID.NotFound", "The ramdisk id '[%s]' does not exist", clip(*in.RamdiskId))
 	case val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || val(in.EnablePrimaryIpv6):
 		return noIPv6()
-	case in.InstanceMarketOptions != nil:
-		return unsupported("Spot instances")
 	case len(in.ElasticGpuSpecification) > 0 || len(in.ElasticInferenceAccelerators) > 0:
 		return unsupported("elastic accelerators")
 	case val(in.AdditionalInfo) != "":

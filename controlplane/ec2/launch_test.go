@@ -233,7 +233,7 @@ func TestRunInstancesErrors(t *testing.T) {
 		{"InvalidParameterValue", "Invalid IAM Instance Profile name", []string{"IamInstanceProfile.Name", "p"}},
 		{"InvalidAKIID.NotFound", "", []string{"KernelId", "aki-1"}},
 		{"InvalidARIID.NotFound", "", []string{"RamdiskId", "ari-1"}},
-		{"Unsupported", "Spot", []string{"InstanceMarketOptions.MarketType", "spot"}},
+		{"Unsupported", "Spot", []string{"InstanceMarketOptions.MarketType", "capacity-block"}},
 		{"Unsupported", "enclaves", []string{"EnclaveOptions.Enabled", "true"}},
 		{"UnsupportedHibernationConfiguration", "", []string{"HibernationOptions.Configured", "true", "InstanceType", "m5d.large"}},
 		{"InvalidParameterValue", "IPv6", []string{"PrivateDnsNameOptions.EnableResourceNameDnsAAAARecord", "true"}},

@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -129,7 +130,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 		out.SecurityGroupIds, out.SecurityGroups = nil, nil
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
-		return val(s.ResourceType) == "spot-instances-request" || val(s.ResourceType) == "elastic-gpu" // there will be none
+		return val(s.ResourceType) == spotRequests.name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	out.LaunchTemplate = nil

@@ -134,7 +134,7 @@ func TestLaunchFromTemplate(t *testing.T) {
 		"InvalidLaunchTemplateName.NotFoundException": {"LaunchTemplate.LaunchTemplateName", "db"},
 		"InvalidLaunchTemplateId.VersionNotFound":     {"LaunchTemplate.LaunchTemplateId", id, "LaunchTemplate.Version", "7"},
 		"MissingParameter":                            {"LaunchTemplate.LaunchTemplateId", c.template("empty", "KeyName", "k")},
-		"Unsupported":                                 {"LaunchTemplate.LaunchTemplateId", c.template("spot", "ImageId", c.image, "InstanceMarketOptions.MarketType", "spot")},
+		"Unsupported":                                 {"LaunchTemplate.LaunchTemplateId", c.template("spot", "ImageId", c.image, "InstanceMarketOptions.MarketType", "capacity-block")},
 		"InvalidParameterCombination":                 {"LaunchTemplate.LaunchTemplateId", c.template("any", "ImageId", c.image, "InstanceRequirements.VCpuCount.Min", "1", "InstanceRequirements.MemoryMiB.Min", "1")},
 	} {
 		c.fails(code, "", "RunInstances", append(params, "MinCount", "1", "MaxCount", "1")...)

@@ -67,6 +67,8 @@ func (w *world) oneOfEach() map[string]string {
 
 			"egress-only-internet-gateway": ids.New(ids.EgressOnly),
 			"elastic-ip":                   ids.New(ids.Address),
+			"spot-instances-request":       ids.New(ids.SpotRequest),
+			"fleet":                        "fleet-" + ids.UUID(),
 			"natgateway":                   ids.New(ids.NATGateway),
 			"instance-connect-endpoint":    ids.New(ids.ConnectEndpoint),
 			"subnet-cidr-reservation":      ids.New(ids.CIDRReservation),
@@ -87,6 +89,8 @@ func (w *world) oneOfEach() map[string]string {
 			store.PlacementGroups.Put(tx, &model.PlacementGroup{ID: out["placement-group"], Owned: owned, Name: "g"}),
 			store.CapacityReservations.Put(tx, &model.CapacityReservation{ID: out["capacity-reservation"], Owned: owned}),
 			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: out["elastic-ip"], Owned: owned}),
+			store.SpotRequests.Put(tx, &model.SpotRequest{ID: out["spot-instances-request"], Owned: owned}),
+			store.Fleets.Put(tx, &model.Fleet{ID: out["fleet"], Owned: owned}),
 			store.NATGateways.Put(tx, &model.NATGateway{ID: out["natgateway"], Owned: owned}),
 			store.ConnectEndpoints.Put(tx, &model.NATGateway{ID: out["instance-connect-endpoint"], Owned: owned}),
 			store.CIDRReservations.Put(tx, &model.CIDRReservation{ID: out["subnet-cidr-reservation"], Owned: owned}),

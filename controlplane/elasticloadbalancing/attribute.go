@@ -64,7 +64,7 @@ const (
 var balancerAttributes = map[string]map[string]attribute{
 	model.BalancerApplication: {
 		attrProtection: flag("false"), attrCrossZone: fixed("true"),
-		"access_logs.s3.enabled": fixed("false"), "access_logs.s3.bucket": words(""), "access_logs.s3.prefix": words(""),
+		"access_logs.s3.enabled": flag("false"), "access_logs.s3.bucket": words(""), "access_logs.s3.prefix": words(""),
 		"connection_logs.s3.enabled": fixed("false"), "connection_logs.s3.bucket": words(""), "connection_logs.s3.prefix": words(""),
 		"idle_timeout.timeout_seconds": number("60", 1, 4000), "client_keep_alive.seconds": number("3600", 60, 604800),
 		"routing.http2.enabled": flag("true"), "routing.http.drop_invalid_header_fields.enabled": flag("false"),
@@ -110,7 +110,7 @@ var httpGroup = with(everyGroup, map[string]attribute{
 
 var flowGroup = with(everyGroup, map[string]attribute{
 	attrStickyType: fixed("source_ip"), "deregistration_delay.connection_termination.enabled": flag("false"),
-	"preserve_client_ip.enabled": fixed("true"), "proxy_protocol_v2.enabled": fixed("false"),
+	"preserve_client_ip.enabled": fixed("false"), "proxy_protocol_v2.enabled": flag("false"),
 	"target_health_state.unhealthy.connection_termination.enabled": fixed("true"), "target_health_state.unhealthy.draining_interval_seconds": fixed("0"),
 })
 

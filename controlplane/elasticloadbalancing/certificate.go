@@ -15,12 +15,15 @@ const maxCertificates = 25 // of a listener, besides its default one
 func registerCertificates(r *wire.Registry[*action.Call]) {
 	const listener = "listener"
 	wire.Handle(r, spec("DescribeListenerCertificates", listener, false), describeListenerCertificates)
-	wire.Handle(r, partial(spec("AddListenerCertificates", listener, true), "there are no certificates"), addListenerCertificates)
+	wire.Handle(r, spec("AddListenerCertificates", listener, true), addListenerCertificates)
 	wire.Handle(r, spec("RemoveListenerCertificates", listener, true), removeListenerCertificates)
 }
 
 // checkCertificate finds a certificate for a listener.
-func checkCertificate(_ *action.Call, id string) error {
+func checkCertificate(c *action.Call, id string) error {
+	if x := store.Certificates.Get(c, id); x != nil && x.OwnedBy(c.Account, c.Region) {
+		return nil
+	}
 	return apierr.New("CertificateNotFound", "Certificate '%s' not found", clip(id))
 }
 

@@ -18,9 +18,9 @@ import (
 const service = "elasticloadbalancing"
 
 // Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
+func Register(r *wire.Registry[*action.Call], nodes Nodes) {
 	r.Add(elb.Service)
-	registerBalancers(r)
+	registerBalancers(r, nodes)
 	registerListeners(r)
 	registerCertificates(r)
 	registerRules(r)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/balancing"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -21,6 +22,8 @@ func registerListeners(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, spec("DescribeListeners", listener, false), describeListeners)
 	wire.Handle(r, spec("ModifyListener", listener, true), modifyListener)
 	wire.Handle(r, spec("DeleteListener", listener, true), deleteListener)
+	wire.Handle(r, spec("DescribeListenerAttributes", listener, false), describeListenerAttributes)
+	wire.Handle(r, partial(spec("ModifyListenerAttributes", listener, true), "the defaults alone"), modifyListenerAttributes)
 }
 
 func findListener(c *action.Call, id string) (*model.Listener, error) {
@@ -36,7 +39,7 @@ func findListener(c *action.Call, id string) (*model.Listener, error) {
 // protocols are what listeners of each type of load balancer speak.
 var protocols = map[string][]string{
 	model.BalancerApplication: {"HTTP", "HTTPS"},
-	model.BalancerNetwork:     {"TCP", "UDP", "TCP_UDP"},
+	model.BalancerNetwork:     {"TCP", "UDP", "TCP_UDP", "TLS"},
 }
 
 func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateListenerOutput, error) {
@@ -104,16 +107,21 @@ func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) er
 		if len(in.Certificates) > 0 || in.SslPolicy != nil {
 			return invalid("Certificates and security policies cannot be specified for a listener with protocol '%s'", l.Protocol)
 		}
-		l.Certificates, l.Policy = nil, ""
+		l.Certificates, l.Policy, l.ALPN = nil, "", ""
 		return nil
 	}
 	if in.SslPolicy != nil {
-		if policies[*in.SslPolicy] == nil {
+		if balancing.TLSPolicies[*in.SslPolicy] == nil {
 			return apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", clip(*in.SslPolicy))
 		}
 		l.Policy = *in.SslPolicy
 	}
-	l.Policy = cmp.Or(l.Policy, defaultPolicy)
+	l.Policy = cmp.Or(l.Policy, balancing.DefaultPolicy)
+	for _, l.ALPN = range in.AlpnPolicy {
+		if !slices.Contains([]string{"HTTP1Only", "HTTP2Only", "HTTP2Optional", "HTTP2Preferred", "None"}, l.ALPN) {
+			return apierr.New("ALPNPolicyNotFound", "ALPN policy '%s' not found", clip(l.ALPN))
+		}
+	}
 	if len(in.Certificates) > 1 {
 		return invalid("Only one default certificate can be specified. Use AddListenerCertificates for others")
 	}
@@ -163,7 +171,7 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 
 func toListener(l *model.Listener) *elb.Listener {
 	out := &elb.Listener{
-		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: text(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: []string{}, Certificates: []*elb.Certificate{},
+		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: text(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
 	}
 	if len(l.Certificates) > 0 {
 		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
@@ -199,4 +207,39 @@ func removeListener(tx *store.Tx, l *model.Listener) error {
 		}
 	}
 	return store.Listeners.Delete(tx, l.ID)
+}
+
+func listenerAttributes(l *model.Listener) map[string]attribute {
+	if isHTTP(l.Protocol) {
+		return map[string]attribute{"routing.http.response.server.enabled": fixed("true")}
+	}
+	return map[string]attribute{"tcp.idle_timeout.seconds": fixed("350")}
+}
+
+func toListenerAttributes(l *model.Listener) (out []*elb.ListenerAttribute) {
+	for key, a := range listenerAttributes(l) {
+		out = append(out, &elb.ListenerAttribute{Key: &key, Value: &a.fallback})
+	}
+	return out
+}
+
+func describeListenerAttributes(c *action.Call, in *elb.DescribeListenerAttributesRequest) (*elb.DescribeListenerAttributesResult, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	return &elb.DescribeListenerAttributesResult{Attributes: toListenerAttributes(l)}, nil
+}
+
+func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRequest) (*elb.ModifyListenerAttributesResult, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range in.Attributes {
+		if _, err := set(listenerAttributes(l), "Listener", nil, val(a.Key), val(a.Value)); err != nil {
+			return nil, err
+		}
+	}
+	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(l)}, nil
 }

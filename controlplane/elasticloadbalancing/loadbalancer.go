@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/balancing"
+	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -17,15 +18,16 @@ import (
 
 const maxBalancers = 50 // of an account in a region
 
-func registerBalancers(r *wire.Registry[*action.Call]) {
+func registerBalancers(r *wire.Registry[*action.Call], n Nodes) {
 	const balancer = "loadbalancer"
-	wire.Handle(r, partial(spec("CreateLoadBalancer", balancer, true), "it stays provisioning, and carries no traffic"), createLoadBalancer)
+	wire.Handle(r, spec("CreateLoadBalancer", balancer, true), n.createLoadBalancer)
 	wire.Handle(r, spec("DescribeLoadBalancers", balancer, false), describeLoadBalancers)
 	wire.Handle(r, spec("DeleteLoadBalancer", balancer, true), deleteLoadBalancer)
 	wire.Handle(r, spec("DescribeLoadBalancerAttributes", balancer, false), describeBalancerAttributes)
-	wire.Handle(r, partial(spec("ModifyLoadBalancerAttributes", balancer, true), "no access logs"), modifyBalancerAttributes)
-	wire.Handle(r, spec("SetSecurityGroups", balancer, true), setSecurityGroups)
-	wire.Handle(r, spec("SetSubnets", balancer, true), setSubnets)
+	wire.Handle(r, spec("ModifyLoadBalancerAttributes", balancer, true), modifyBalancerAttributes)
+	wire.Handle(r, spec("SetSecurityGroups", balancer, true), n.setSecurityGroups)
+	wire.Handle(r, spec("SetSubnets", balancer, true), n.setSubnets)
+	wire.Handle(r, partial(spec("DescribeCapacityReservation", balancer, false), "capacity cannot be reserved"), describeReservation)
 	wire.Handle(r, partial(spec("SetIpAddressType", balancer, true), "IPv4"), setIPAddressType)
 }
 
@@ -39,7 +41,7 @@ func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", clip(id))
 }
 
-func createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
+func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
 	if !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
@@ -58,7 +60,7 @@ func createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.C
 		return nil, invalid("Customer-owned address pools are not supported")
 	}
 	var err error
-	if b.Subnets, err = subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
+	if b.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
 		return nil, err
 	}
 	b.VPC = store.Subnets.Get(c, b.Subnets[0].Subnet).VPC
@@ -82,14 +84,14 @@ func createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.C
 		kind = "net"
 	}
 	b.ID = arn(c, "loadbalancer/"+kind+"/"+b.Name+"/"+digits())
-	if err := store.LoadBalancers.Put(c.Tx, b); err != nil {
+	if err := nodes.put(c.Tx, b); err != nil {
 		return nil, err
 	}
 	return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, b)}}, nil
 }
 
 // subnetsOf checks the subnets that a load balancer is to be in, and returns them in the order of their zones.
-func subnetsOf(c *action.Call, b *model.LoadBalancer, plain []string, mapped []*elb.SubnetMapping) ([]model.BalancerSubnet, error) {
+func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []string, mapped []*elb.SubnetMapping) ([]model.BalancerSubnet, error) {
 	if len(plain) > 0 && len(mapped) > 0 {
 		return nil, invalid("You can specify either subnets or subnet mappings, not both")
 	}
@@ -119,7 +121,7 @@ func subnetsOf(c *action.Call, b *model.LoadBalancer, plain []string, mapped []*
 	switch {
 	case len(out) == 0:
 		return nil, invalid("At least one subnet must be specified")
-	case len(out) < 2 && b.Type == model.BalancerApplication:
+	case len(out) < 2 && b.Type == model.BalancerApplication && !nodes.oneZone(c.Region):
 		return nil, invalid("At least two subnets in two different Availability Zones must be specified")
 	case !b.Internal && !attached(c, vpc):
 		return nil, apierr.New("InvalidSubnet", "VPC %s has no internet gateway", vpc)
@@ -219,10 +221,10 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 }
 
 func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
-	state := balancing.StateOf(r, b)
+	state, reason := balancing.StateOf(r, b)
 	out := &elb.LoadBalancer{
 		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
-		State: &elb.LoadBalancerState{Code: &state}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
+		State: &elb.LoadBalancerState{Code: &state, Reason: text(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
 	}
 	return out
 }
@@ -268,6 +270,11 @@ func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.D
 			return nil, err
 		}
 	}
+	for _, n := range lifecycle.Nodes(c, b.ID) {
+		if err := lifecycle.EndNAT(c.Tx, n.ID); err != nil {
+			return nil, err
+		}
+	}
 	return nil, store.LoadBalancers.Delete(c.Tx, b.ID)
 }
 
@@ -301,7 +308,7 @@ func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttribut
 	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(&next)}, store.LoadBalancers.Put(c.Tx, &next)
 }
 
-func setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsInput) (*elb.SetSecurityGroupsOutput, error) {
+func (nodes Nodes) setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsInput) (*elb.SetSecurityGroupsOutput, error) {
 	b, err := findBalancer(c, *in.LoadBalancerArn)
 	if err != nil {
 		return nil, err
@@ -309,14 +316,17 @@ func setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsInput) (*elb.Set
 	if b.Type == model.BalancerNetwork && len(b.Groups) == 0 {
 		return nil, apierr.New("InvalidConfigurationRequest", "You cannot add security groups to a network load balancer that was created without any")
 	}
+	if len(in.SecurityGroups) == 0 && b.Type == model.BalancerNetwork {
+		return nil, invalid("At least one security group must be specified")
+	}
 	next := *b
 	if next.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
-	return &elb.SetSecurityGroupsOutput{SecurityGroupIds: next.Groups}, store.LoadBalancers.Put(c.Tx, &next)
+	return &elb.SetSecurityGroupsOutput{SecurityGroupIds: next.Groups}, nodes.put(c.Tx, &next)
 }
 
-func setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput, error) {
+func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput, error) {
 	b, err := findBalancer(c, *in.LoadBalancerArn)
 	if err != nil {
 		return nil, err
@@ -325,13 +335,18 @@ func setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput,
 		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
 	}
 	next := *b
-	if next.Subnets, err = subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
+	if next.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
 		return nil, err
 	}
 	if vpc := store.Subnets.Get(c, next.Subnets[0].Subnet).VPC; vpc != b.VPC {
 		return nil, apierr.New("InvalidConfigurationRequest", "The subnets must belong to the load balancer's VPC '%s'", b.VPC)
 	}
-	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: new("ipv4")}, store.LoadBalancers.Put(c.Tx, &next)
+	for _, s := range next.Subnets {
+		if slices.ContainsFunc(b.Subnets, func(o model.BalancerSubnet) bool { return o.Subnet == s.Subnet && o != s }) {
+			return nil, apierr.New("InvalidConfigurationRequest", "The load balancer's addresses in subnet '%s' cannot be changed. Remove the subnet first", s.Subnet)
+		}
+	}
+	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: new("ipv4")}, nodes.put(c.Tx, &next)
 }
 
 func setIPAddressType(c *action.Call, in *elb.SetIpAddressTypeInput) (*elb.SetIpAddressTypeOutput, error) {
@@ -342,4 +357,10 @@ func setIPAddressType(c *action.Call, in *elb.SetIpAddressTypeInput) (*elb.SetIp
 		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
 	}
 	return &elb.SetIpAddressTypeOutput{IpAddressType: in.IpAddressType}, nil
+}
+
+// describeReservation finds none. Terraform asks whenever it reads a load balancer.
+func describeReservation(c *action.Call, in *elb.DescribeCapacityReservationRequest) (*elb.DescribeCapacityReservationResult, error) {
+	_, err := findBalancer(c, *in.LoadBalancerArn)
+	return nil, err
 }

@@ -16,6 +16,7 @@ func happened(tx *store.Tx) (out []*model.Event) {
 		switch after := c.After.(type) {
 		case *model.Instance:
 			was[c.ID], _ = c.Before.(*model.Instance)
+			out = append(out, ofSpot(tx.Now(), was[c.ID], after)...)
 		case *model.Boot:
 			boots[c.ID], _ = c.Before.(*model.Boot)
 			if _, known := was[after.Instance]; !known {
@@ -98,4 +99,14 @@ func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
 		detail["result"], detail["cause"] = "failed", after.Message
 	}
 	return []*model.Event{New(after.Owned, at, "aws.ec2", "EBS Snapshot Notification", []string{arn}, detail)}
+}
+
+func ofSpot(now time.Time, before, i *model.Instance) (out []*model.Event) {
+	if before != nil && before.Spot.AtRisk.IsZero() && !i.Spot.AtRisk.IsZero() {
+		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Instance Rebalance Recommendation", []string{i.ARN()}, map[string]string{"instance-id": i.ID}))
+	}
+	if before != nil && before.Spot.Ends.IsZero() && !i.Spot.Ends.IsZero() {
+		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Spot Instance Interruption Warning", []string{i.ARN()}, map[string]string{"instance-id": i.ID, "instance-action": i.Spot.Action}))
+	}
+	return out
 }

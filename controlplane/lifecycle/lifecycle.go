@@ -105,7 +105,7 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, spot sched
 		VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Network: size.Network, Created: now, LastChange: now, Placement: spot.Why,
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: spot.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
-		Group: i.Placement.GroupID, Partition: spot.Partition, Reservation: spot.Reservation, Machine: machine, GuestAgent: agent,
+		Group: i.Placement.GroupID, Partition: spot.Partition, Reservation: spot.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
 	}
 }
 
@@ -172,4 +172,16 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	}
 	_, err := Settle(tx, i.ID)
 	return err
+}
+
+// ImpairedSince returns since when an instance fails a status check; zero if it does not.
+func ImpairedSince(r store.Reader, i *model.Instance) time.Time {
+	if b := Boot(r, i); b != nil && b.Phase < model.PhaseEnded {
+		if h := store.Hosts.Get(r, b.Host); h != nil && !h.Up {
+			return h.UpChanged
+		} else if b.Impaired != "" {
+			return b.ImpairedSince
+		}
+	}
+	return time.Time{}
 }

@@ -11,18 +11,24 @@ import (
 	"github.com/micacloud/mica/internal/ids"
 )
 
-// Boxes is the table of a NAT gateway or an instance connect endpoint: both are work that one host does behind an
+// Boxes is the table of a NAT gateway, an instance connect endpoint or a load balancer's node: all are work that one host does behind an
 // interface of theirs, and live alike.
 func Boxes(id string) *store.Table[model.NATGateway] {
 	if ids.Valid(ids.ConnectEndpoint, id) {
 		return store.ConnectEndpoints
 	}
+	if ids.Valid(ids.BalancerNode, id) {
+		return store.BalancerNodes
+	}
 	return store.NATGateways
 }
 
-// BoxOf returns the NAT gateway or instance connect endpoint that has an interface, or nil.
+// BoxTables are all tables that Boxes returns.
+var BoxTables = []*store.Table[model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes}
+
+// BoxOf returns the row of BoxTables that has an interface, or nil.
 func BoxOf(r store.Reader, eni string) *model.NATGateway {
-	for _, t := range []*store.Table[model.NATGateway]{store.NATGateways, store.ConnectEndpoints} {
+	for _, t := range BoxTables {
 		for n := range t.By(r, "interface", eni) {
 			if natWorks(n) && n.Host != "" {
 				return n
@@ -38,7 +44,10 @@ const NATShown = time.Hour
 // natHost says which host is to do a NAT gateway's work: the one that does, as long as it
 // can; else the one of the zone that does least of this; empty if none can. A NAT gateway
 // takes no capacity.
-func natHost(r store.Reader, n *model.NATGateway) string {
+func natHost(r store.Reader, n *model.NATGateway, now time.Time) string {
+	if n.Balancer != "" {
+		return nodeHost(r, n, nil, now)
+	}
 	s := store.Subnets.Get(r, n.Subnet)
 	if s == nil {
 		return ""
@@ -89,7 +98,7 @@ func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	case n == nil:
 		return time.Time{}
 	case natWorks(n):
-		if natHost(r, n) != n.Host {
+		if natHost(r, n, now) != n.Host {
 			return now
 		}
 		return time.Time{}
@@ -122,7 +131,7 @@ func TendNAT(tx *store.Tx, id string) error {
 		return Boxes(id).Delete(tx, id)
 	}
 	next := *n
-	if next.Host = natHost(tx, n); next.Host == n.Host {
+	if next.Host = natHost(tx, n, tx.Now()); next.Host == n.Host {
 		return nil
 	}
 	return Boxes(next.ID).Put(tx, &next)

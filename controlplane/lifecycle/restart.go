@@ -85,6 +85,9 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 
 // turn says when a boot that waits may begin; zero: when others have.
 func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.Time {
+	if b.AwaitsRoom && roomHeld(r, b) {
+		return time.Time{}
+	}
 	if paused(b, now) {
 		return b.Restart.After
 	}
@@ -98,7 +101,7 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 		if o.ID == b.ID || other == nil || o.Phase >= model.PhaseEnded || other.Epoch != o.Epoch {
 			continue
 		}
-		waits := o.Waits() && other.Effective() == model.WantRunning && !paused(o, now)
+		waits := o.Waits() && !o.AwaitsRoom && other.Effective() == model.WantRunning && !paused(o, now)
 		if !waits && !boots(o, now) {
 			continue
 		}

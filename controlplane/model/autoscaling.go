@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // ScalingGroup is a group of Auto Scaling: instances that are kept as many as Desired says.
 type ScalingGroup struct {
@@ -33,6 +36,21 @@ type ScalingGroup struct {
 	Cause string
 	// Setbacks are written by the group's loop: zones in which launches fail, each once.
 	Setbacks []Setback
+
+	TargetGroups []string          `since:"5"` // ARNs
+	Suspended    map[string]string `since:"5"` // processes, with the reason
+	Metrics      []string          `since:"5"` // that it reports
+	Mixed        MixedPolicy       `since:"5"`
+	Pool         WarmPool          `since:"5"`
+	Maintenance  HealthyRange      `since:"5"` // zero: none was set
+	Hooks        []LifecycleHook   `since:"5"`
+	Policies     []ScalingPolicy   `since:"5"`
+	Schedules    []ScheduledAction `since:"5"`
+	Refreshes    []Refresh         `since:"5"` // the newest first
+	Scaled       time.Time         `since:"5"` // when a policy last changed Desired
+	// Cooling is the cooldown, in seconds, that begins when the work of a simple policy is done. It ends at Cooled.
+	Cooling int64     `since:"5"`
+	Cooled  time.Time `since:"5"`
 }
 
 // LaunchSource is a launch template or a launch configuration.
@@ -65,10 +83,33 @@ type LifecycleState string
 
 // The lifecycle states.
 const (
-	MemberPending     LifecycleState = "Pending"
-	MemberInService   LifecycleState = "InService"
-	MemberTerminating LifecycleState = "Terminating"
+	MemberPending            LifecycleState = "Pending"
+	MemberInService          LifecycleState = "InService"
+	MemberTerminating        LifecycleState = "Terminating"  // load balancers finish its requests
+	MemberPendingWait        LifecycleState = "Pending:Wait" // for hooks
+	MemberTerminatingWait    LifecycleState = "Terminating:Wait"
+	MemberTerminatingProceed LifecycleState = "Terminating:Proceed"
+	MemberEnteringStandby    LifecycleState = "EnteringStandby"
+	MemberStandby            LifecycleState = "Standby"
+	MemberDetaching          LifecycleState = "Detaching"
+	WarmedPending            LifecycleState = "Warmed:Pending"
+	WarmedWait               LifecycleState = "Warmed:Pending:Wait"
+	WarmedStopped            LifecycleState = "Warmed:Stopped"
+	WarmedHibernated         LifecycleState = "Warmed:Hibernated"
+	WarmedRunning            LifecycleState = "Warmed:Running"
+	WarmedTerminating        LifecycleState = "Warmed:Terminating"
 )
+
+// Warmed reports whether the state is one of the warm pool.
+func (s LifecycleState) Warmed() bool { return strings.HasPrefix(string(s), "Warmed:") }
+
+// Ending reports whether the instance is going to be terminated.
+func (s LifecycleState) Ending() bool { return strings.Contains(string(s), "Terminating") }
+
+// Counts reports whether the instance is part of the group's capacity.
+func (s LifecycleState) Counts() bool {
+	return s == MemberPending || s == MemberPendingWait || s == MemberInService
+}
 
 // ScalingInstance is an instance's place in a group.
 type ScalingInstance struct {
@@ -87,6 +128,37 @@ type ScalingInstance struct {
 	Unhealthy string
 	// Activity is the one that goes on with it.
 	Activity string
+
+	Weight int        `since:"5"` // units of capacity; 0 if its group has no weights
+	Waits  []HookWait `since:"5"`
+	Origin string     `since:"5"` // where it comes from: one of the places below; empty is EC2
+}
+
+// The places that an instance moves between, as events name them.
+const (
+	PlaceEC2   = "EC2"
+	PlaceGroup = "AutoScalingGroup"
+	PlacePool  = "WarmPool"
+)
+
+// Units is how much of the group's capacity the instance is.
+func (m *ScalingInstance) Units() int { return max(m.Weight, 1) }
+
+// Heading is the state that the instance is on its way to, as its metadata has it.
+func (m *ScalingInstance) Heading(g *ScalingGroup) string {
+	switch s := m.State; {
+	case s == WarmedTerminating:
+		return "Warmed:Terminated"
+	case s.Warmed():
+		return "Warmed:" + g.Pool.State
+	case s.Ending():
+		return "Terminated"
+	case s.Counts():
+		return string(MemberInService)
+	case s == MemberDetaching:
+		return "Detached"
+	}
+	return string(MemberStandby)
 }
 
 // ScalingActivity is something that a group did, or does.

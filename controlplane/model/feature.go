@@ -5,7 +5,8 @@ const (
 	FeatureGuestAgent    = "guest-agent"
 	FeatureSavedMemory   = "saved-memory" // hibernation and fast launch
 	FeatureInstanceStore = "instance-store"
-	FeatureCeph          = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
+	FeatureBalancer      = "load-balancer" // it has HAProxy
+	FeatureCeph          = "ceph"          // its volumes are in Ceph, and are not copied to or from hosts of another storage
 )
 
 // InstanceStore is scratch space on the host's own disk. It lasts over a reboot, and is empty after each start.

@@ -98,6 +98,7 @@ type Instance struct {
 	// Memory names the saved memory that its next guest continues from: the boot that was hibernated, or a FastLaunch.
 	// It is cleared when that guest runs. See lifecycle's memory.go.
 	Memory string `since:"4"`
+	Spot   Spot   `since:"5"`
 
 	// Desired, Epoch and what belongs to them are written by Run, Start, Stop, Reboot
 	// and TerminateInstances. Epoch numbers the boots; it grows with each start. The
@@ -237,6 +238,9 @@ type Boot struct {
 	MachineSeen string `since:"2"`
 	// GuestAgent says that the guest has a channel for qemu-guest-agent. It cannot move to a host that knows none.
 	GuestAgent bool `since:"4"`
+	// Spot says that its room can be taken back. AwaitsRoom says that Spot guests of its host have to end before it begins.
+	Spot       bool `since:"5"`
+	AwaitsRoom bool `since:"5"`
 }
 
 // Attempt is a host that could not start a guest, and why.
@@ -255,7 +259,7 @@ type Restart struct {
 }
 
 // Waits reports whether a boot was never sent to its host, as others go first.
-func (b *Boot) Waits() bool { return b.Restart.Why != "" && b.Restart.Begun.IsZero() }
+func (b *Boot) Waits() bool { return (b.Restart.Why != "" || b.AwaitsRoom) && b.Restart.Begun.IsZero() }
 
 // Move is how a boot came to its host with a running guest.
 type Move struct {

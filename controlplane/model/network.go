@@ -273,7 +273,7 @@ const (
 
 // NATGateway lets a VPC's interfaces without public addresses reach what is outside. One
 // host does its work at a time. An instance connect endpoint is such a row too, in a table of its own: it lets
-// somebody outside reach the VPC's interfaces.
+// somebody outside reach the VPC's interfaces. So is a node of a load balancer.
 type NATGateway struct {
 	ID string // nat-...
 	Owned
@@ -293,6 +293,10 @@ type NATGateway struct {
 	// Host and State are written by the lifecycle package.
 	Host  string // which does its work; empty while none can
 	State string
+
+	Balancer string `since:"5"` // the ARN of a node's load balancer
+	// Rescued is when a node last left a host that had fallen silent.
+	Rescued time.Time `since:"5"`
 }
 
 // PeeringSide is one of the two VPCs of a peering.

@@ -129,6 +129,7 @@ type Policy struct {
 	VCPURatio     int      // vCPUs for each processor; 0 is DefaultVCPURatio
 	MemoryPercent int      // of the memory; 0 is DefaultMemoryPercent
 	DiskPercent   int      // of what is free on the disk, to volumes as they may grow; 0 is DefaultDiskPercent
+	SpotReserve   int      // percent of each zone that Spot instances leave free
 }
 
 // VCPUs is how many vCPUs a host gives out.

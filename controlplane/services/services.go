@@ -4,6 +4,7 @@
 package services
 
 import (
+	"github.com/micacloud/mica/controlplane/acm"
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/autoscaling"
@@ -62,7 +63,14 @@ func New(d Deps) *wire.Registry[*action.Call] {
 	ebs.Register(r, d.EBS)
 	rbin.Register(r)
 	dlm.Register(r)
-	elasticloadbalancing.Register(r)
-	autoscaling.Register(r)
+	acm.Register(r)
+	elasticloadbalancing.Register(r, elasticloadbalancing.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions})
+	autoscaling.Register(r, d.CloudWatch.Actions)
 	return r
+}
+
+// Market returns the control loop of Spot requests and fleets.
+func Market(d Deps) ec2.Market {
+	d.EC2.Keys, d.EC2.Parameter = d.Keys, ssm.Register(wire.NewRegistry[*action.Call](), d.SSM).Value
+	return ec2.NewMarket(d.EC2)
 }

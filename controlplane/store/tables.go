@@ -177,7 +177,19 @@ var (
 		by("instance", func(r *model.ConnectKey) string { return r.Instance })).Since(3)
 	Boots = Define("boots", func(r *model.Boot) string { return r.ID },
 		by("instance", func(r *model.Boot) string { return r.Instance }),
-		by("host", func(r *model.Boot) string { return r.Host }))
+		by("host", func(r *model.Boot) string { return r.Host }),
+		by("spot", func(r *model.Boot) string { // by host, while they hold room
+			if !r.Spot || r.Phase >= model.PhaseEnded {
+				return ""
+			}
+			return r.Host
+		}))
+
+	SpotRequests = Define("spot_requests", func(r *model.SpotRequest) string { return r.ID },
+		by("account", func(r *model.SpotRequest) string { return r.Account }),
+		by("region", func(r *model.SpotRequest) string { return r.Region })).Since(5)
+	SpotPrices = Define("spot_prices", func(r *model.SpotPrice) string { return r.ID }).Since(5)
+	Fleets     = Define("fleets", func(r *model.Fleet) string { return r.ID }, by("account", func(r *model.Fleet) string { return r.Account })).Since(5)
 
 	// KeyPairs have a unique index "name" by Key(account, region, name).
 	KeyPairs = Define("key_pairs", func(r *model.KeyPair) string { return r.ID }, by("account", func(r *model.KeyPair) string { return r.Account }), unique("name", func(r *model.KeyPair) string { return Key(r.Account, r.Region, r.Name) }))
@@ -293,10 +305,19 @@ var (
 		by("vpc", func(r *model.NATGateway) string { return r.VPC }),
 		by("interface", func(r *model.NATGateway) string { return r.Interface }),
 		by("host", func(r *model.NATGateway) string { return r.Host })).Since(3)
+	// BalancerNodes carry the traffic of load balancers, one in each of their subnets.
+	BalancerNodes = Define("balancer_nodes", func(r *model.NATGateway) string { return r.ID },
+		by("balancer", func(r *model.NATGateway) string { return r.Balancer }),
+		by("interface", func(r *model.NATGateway) string { return r.Interface }),
+		by("host", func(r *model.NATGateway) string { return r.Host })).Since(5)
+	// Certificates have an index "owner" by Key(account, region).
+	Certificates = Define("certificates", func(r *model.Certificate) string { return r.ID },
+		by("owner", func(r *model.Certificate) string { return Key(r.Account, r.Region) })).Since(5)
 	// LoadBalancers and target groups have a unique index "name" by Key(account, region, name).
 	LoadBalancers = Define("load_balancers", func(r *model.LoadBalancer) string { return r.ID },
 		by("account", func(r *model.LoadBalancer) string { return r.Account }),
 		by("vpc", func(r *model.LoadBalancer) string { return r.VPC }),
+		by("dns", func(r *model.LoadBalancer) string { return strings.ToLower(r.DNSName()) }),
 		unique("name", func(r *model.LoadBalancer) string { return Key(r.Account, r.Region, r.Name) })).Since(4)
 	// Listeners and their rules are by each target "group" that they forward to.
 	Listeners = Define("listeners", func(r *model.Listener) string { return r.ID },

@@ -159,6 +159,7 @@ type Agent struct {
 	templates  *templates
 	control    atomic.Pointer[grpc.ClientConn] // to the server that this host has a session with
 	keys       dataKeys
+	measured   inbox // by the nodes of load balancers
 }
 
 // network is what the agent needs of the host's network besides what boots need.

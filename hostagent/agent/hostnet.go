@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/micacloud/mica/hostagent/api"
+	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/dhcp"
 	"github.com/micacloud/mica/hostagent/dns"
@@ -222,6 +223,11 @@ func (n *hostNetwork) enforce(v view, p *planned, do func() error) error {
 	}
 	wanted := n.wanted(p.input)
 	n.stopServices(wanted) // before what they listen on goes
+	if err := balancer.Sweep(n.a.cfg.RunDir, func(eni string) bool {
+		return n.a.set.item("nat/"+eni).GetNat().GetBalancer() != nil || wanted["balancer/"+eni] != nil
+	}); err != nil {
+		n.a.cfg.Log.Warn("a load balancer's node could not be ended", "err", err)
+	}
 	failpoint.Hit("network.before")
 	err := do()
 	failpoint.Hit("network.after")
@@ -256,6 +262,11 @@ func (n *hostNetwork) wanted(input plan.Host) map[string]func(context.Context) e
 		for _, s := range v.Subnets {
 			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
 			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
+		}
+		for _, i := range v.Interfaces {
+			if i.Balancer {
+				out["balancer/"+i.ID] = func(ctx context.Context) error { return n.balance(ctx, v.ID, i.ID) }
+			}
 		}
 		n.imds.Changed(v.ID)
 	}

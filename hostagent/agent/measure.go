@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"math"
+	"sync"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/boot"
@@ -62,6 +63,25 @@ func (m *meter) add(of string, at time.Time, values map[string]float64) {
 	}
 }
 
+// inbox holds measurements of other goroutines until they are sent.
+type inbox struct {
+	mu  sync.Mutex
+	all []*agentpb.Measurement
+}
+
+func (b *inbox) put(m *agentpb.Measurement) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.all = append(b.all, m)
+}
+
+func (b *inbox) take() (all []*agentpb.Measurement) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all, b.all = b.all, nil
+	return all
+}
+
 // measure samples guests until ctx ends. A measurement has the time at which its period began.
 func (a *Agent) measure(ctx context.Context) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.Meter)
@@ -96,6 +116,7 @@ func (a *Agent) measure(ctx context.Context) {
 		}
 		minute = next
 		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
+		m.unsent = append(m.unsent, a.measured.take()...)
 		a.sendMeasurements(ctx, m)
 	}
 }

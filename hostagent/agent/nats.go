@@ -17,7 +17,7 @@ func (a *Agent) tellNATs(nats []*agentpb.NATGateway, state func(vpc, eni string)
 		switch {
 		case n.GetDeleted() && gone:
 			out = append(out, &agentpb.NATStatus{Id: n.GetId(), State: agentpb.NATStatus_GONE})
-		case !n.GetDeleted() && works:
+		case !n.GetDeleted() && works && n.GetBalancer() == nil: // a node reports for itself
 			out = append(out, &agentpb.NATStatus{Id: n.GetId(), State: agentpb.NATStatus_WORKS})
 		}
 	}

@@ -79,6 +79,9 @@ func networkInput(set *assignments, prefix string, pool netip.Prefix, over func(
 			if i.Connect = item.GetNat().GetEndpoint(); !i.Connect {
 				i.NAT, i.SourceDestCheck, i.Groups = true, false, nil
 			}
+			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {
+				openToAll(v, &i)
+			}
 			v.Interfaces = append(v.Interfaces, i)
 		}
 	})

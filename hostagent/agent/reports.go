@@ -20,6 +20,7 @@ type reports struct {
 	boots     map[string]*agentpb.BootStatus
 	volumes   map[string]*agentpb.VolumeStatus
 	nats      map[string]*agentpb.NATStatus
+	nodes     map[string]*agentpb.NodeStatus
 	snaps     map[string]*agentpb.SnapshotStatus
 	templates map[string]*agentpb.TemplateStatus
 	kept      *agentpb.KeptGuests
@@ -28,7 +29,7 @@ type reports struct {
 }
 
 func newReports() *reports {
-	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, dirty: map[string]bool{}}
+	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, dirty: map[string]bool{}}
 }
 
 func (r *reports) boot(s *agentpb.BootStatus) {
@@ -76,6 +77,18 @@ func (r *reports) nat(all []*agentpb.NATStatus) {
 			r.dirty[key] = true
 			r.kick()
 		}
+	}
+}
+
+// node takes what a load balancer's node has found; nil forgets it.
+func (r *reports) node(eni string, s *agentpb.NodeStatus) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if key := "node/" + eni; s == nil {
+		delete(r.nodes, key)
+	} else if !proto.Equal(r.nodes[key], s) {
+		r.nodes[key], r.dirty[key] = s, true
+		r.kick()
 	}
 }
 
@@ -153,6 +166,9 @@ func (r *reports) reset() {
 	for k := range r.nats {
 		r.dirty[k] = true
 	}
+	for k := range r.nodes {
+		r.dirty[k] = true
+	}
 	for k := range r.snaps {
 		r.dirty[k] = true
 	}
@@ -181,6 +197,9 @@ func (r *reports) take() *agentpb.Report {
 		if n := r.nats[k]; n != nil {
 			out.Nats = append(out.Nats, n)
 		}
+		if n := r.nodes[k]; n != nil {
+			out.Nodes = append(out.Nodes, n)
+		}
 		if t := r.templates[k]; t != nil {
 			out.Templates = append(out.Templates, t)
 		}
@@ -195,7 +214,7 @@ func (r *reports) take() *agentpb.Report {
 		out.Host = r.host
 	}
 	clear(r.dirty)
-	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Snapshots)+len(out.Templates) == 0 && out.Kept == nil && out.Host == nil {
+	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Nodes)+len(out.Snapshots)+len(out.Templates) == 0 && out.Kept == nil && out.Host == nil {
 		return nil
 	}
 	return &out

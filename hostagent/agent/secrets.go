@@ -27,29 +27,40 @@ func (a *assignments) onDisk(items []*agentpb.Item) []*agentpb.Item {
 	out := make([]*agentpb.Item, len(items))
 	for i, item := range items {
 		out[i] = item
-		data := item.GetBoot().GetMetadata().GetUserData()
-		if len(data) == 0 {
+		if len(secretsIn(item)) == 0 {
 			continue
 		}
-		if sealed, err := a.keys.Seal(data, "agent/"+item.Key); err == nil {
-			out[i] = proto.CloneOf(item)
-			out[i].GetBoot().Metadata.UserData = append(bytes.Clone(sealedMark), sealed...)
+		out[i] = proto.CloneOf(item)
+		for _, secret := range secretsIn(out[i]) {
+			if sealed, err := a.keys.Seal(*secret, "agent/"+item.Key); err == nil {
+				*secret = append(bytes.Clone(sealedMark), sealed...)
+			}
+		}
+	}
+	return out
+}
+
+// secretsIn returns the places of an item's user data and private keys.
+func secretsIn(item *agentpb.Item) (out []*[]byte) {
+	if m := item.GetBoot().GetMetadata(); len(m.GetUserData()) > 0 {
+		out = append(out, &m.UserData)
+	}
+	for _, l := range item.GetNat().GetBalancer().GetListeners() {
+		for i := range l.Certificates {
+			out = append(out, &l.Certificates[i])
 		}
 	}
 	return out
 }
 
 // fromDisk opens what onDisk has sealed.
-func (a *assignments) fromDisk(item *agentpb.Item) error {
-	m := item.GetBoot().GetMetadata()
-	sealed, ok := bytes.CutPrefix(m.GetUserData(), sealedMark)
-	if !ok || a.keys == nil {
-		return nil
+func (a *assignments) fromDisk(item *agentpb.Item) (err error) {
+	for _, secret := range secretsIn(item) {
+		if sealed, ok := bytes.CutPrefix(*secret, sealedMark); ok && a.keys != nil {
+			if *secret, err = a.keys.Open(sealed, "agent/"+item.Key); err != nil {
+				return fmt.Errorf("%s: %w. Without the key, move the file away: the servers send it again", a.path, err)
+			}
+		}
 	}
-	data, err := a.keys.Open(sealed, "agent/"+item.Key)
-	if err != nil {
-		return fmt.Errorf("%s: %w. Without the key, move the file away: the servers send it again", a.path, err)
-	}
-	m.UserData = data
 	return nil
 }

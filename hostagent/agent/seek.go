@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -206,6 +207,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
 		Features: []string{"guest-agent", "instance-store", "saved-memory"},
+	}
+	if c.Kernel == nil || balancer.Installed() {
+		hello.Features = append(hello.Features, "load-balancer")
 	}
 	if c.Images != nil && c.Images.HasCeph() {
 		hello.Features = append(hello.Features, "ceph")

@@ -17,8 +17,9 @@ import (
 // through the same steps as on a real host. As a kernel does, it keeps them when the agent
 // ends: on the host's disk.
 type simNetwork struct {
-	a    *Agent
-	wake chan struct{}
+	a     *Agent
+	wake  chan struct{}
+	nodes []string // interfaces of the load balancers' nodes that were reported
 }
 
 func newSimNetwork() *simNetwork {
@@ -65,6 +66,7 @@ func (n *simNetwork) changed() {
 func (n *simNetwork) run(ctx context.Context) {
 	for {
 		n.a.tellNATs(n.a.set.nats(), func(string, string) (bool, bool) { return true, true })
+		n.tellNodes()
 		select {
 		case <-ctx.Done():
 			return

@@ -171,8 +171,8 @@ func (t *tree) addresses(at string, n *agentpb.InterfaceMeta) {
 	}
 }
 
-// fixed adds what is the same for every instance here.
-func (t *tree) fixed(*agentpb.Metadata) {
+// fixed adds what is the same for every instance here, unless a notice says otherwise.
+func (t *tree) fixed(m *agentpb.Metadata) {
 	t.set("events/maintenance/history", "[]")
 	t.set("events/maintenance/scheduled", "[]")
 	t.set("instance-action", "none")
@@ -180,6 +180,9 @@ func (t *tree) fixed(*agentpb.Metadata) {
 	t.set("metrics/vhostmd", `<?xml version="1.0" encoding="UTF-8"?>`)
 	t.set("profile", "default-hvm")
 	t.set("system", "nitro")
+	for at, text := range m.GetNotices() {
+		t.set(at, text)
+	}
 }
 
 // profile adds what is said of the instance's role except its credentials, which getRole has.

@@ -152,7 +152,11 @@ func (c *cloud) mica(ctx context.Context, args ...string) (string, error) {
 
 // call makes a signed call of an action and decodes the answer.
 func (c *cloud) call(ctx context.Context, out any, action string, params ...string) error {
-	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
+	signer, version := signer, "2016-11-15"
+	if name, ok := strings.CutPrefix(action, "elb:"); ok {
+		signer.Service, version, action = "elasticloadbalancing", "2015-12-01", name
+	}
+	form := url.Values{"Action": {action}, "Version": {version}}
 	for i := 0; i+1 < len(params); i += 2 {
 		form.Set(params[i], params[i+1])
 	}

@@ -75,6 +75,11 @@ var benches = []bench{
 	{"storage: a snapshot with 1% changed / reading the changed blocks (s)", 2, "lower", true, snapshotTime},
 	{"storage: heap during snapshots of 1 TiB / of 100 GiB (B)", 1.5, "lower", true, snapshotMemory},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
+	{"elastic: requests a second through an ALB / its configuration in HAProxy by hand", 0.95, "higher", true, throughBalancer("alb", "hand", func(s served) float64 { return s.rate })},
+	{"elastic: p99 through an ALB / its configuration in HAProxy by hand (s)", 1.05, "lower", true, throughBalancer("alb", "hand", func(s served) float64 { return s.p99 })},
+	{"elastic: requests a second through an NLB / no balancer", 0, "higher", true, throughBalancer("nlb", "direct", func(s served) float64 { return s.rate })}, // told, not judged
+	{"elastic: the metrics of an idle guest / one core", 0.002, "lower", true, idleMetrics},
+	{"elastic: evaluating 10,000 alarms (s) / 1 s", 1, "lower", true, alarmRound},
 	{"fast launch to SSH banner / cold boot (s)", 1.0 / 20, "lower", true, fastLaunch},
 	{"RunInstances to domain running / virsh define + start (s)", 1.10, "lower", true, domainRunning},
 	{"live migration pause of an idle 256 MiB guest (s) / 500 ms", 1, "lower", true, migrationPause},

@@ -28,6 +28,10 @@ func TestEveryServiceByCLI(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
 		t.Fatal(err)
 	}
+	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
+	if err := os.WriteFile(filepath.Join(dir, "web.pem"), []byte(saved), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	checksum := sha256.Sum256(block)
 
 	site := issuer(t)
@@ -47,7 +51,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Deps{}).Actions() {
-		if a.Service != "ec2" && a.Name != "AddListenerCertificates" { // which cannot succeed without a service that has certificates
+		if a.Service != "ec2" {
 			wantCalled(a.Of.Signs, a.Name)
 		}
 	}

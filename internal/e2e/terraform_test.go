@@ -26,6 +26,9 @@ func TestTerraform(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS("testdata/terraform")); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	tf := testkit.NewTerraform(t, dir, append(os.Environ(), "AWS_ACCESS_KEY_ID="+AccessKey, "AWS_SECRET_ACCESS_KEY="+SecretKey, "AWS_REGION="+Region,
 		"AWS_CONFIG_FILE="+filepath.Join(dir, "none"), "TF_VAR_endpoint=http://"+m.HTTP, "TF_VAR_image="+ami))
 	run := func(args ...string) string {

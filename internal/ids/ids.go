@@ -33,6 +33,9 @@ const (
 	VPCCIDRAssoc    = "vpc-cidr-assoc"
 	NATGateway      = "nat"
 	ConnectEndpoint = "eice"
+	SpotRequest     = "sir"
+	Fleet           = "fleet" // a UUID follows
+	BalancerNode    = "lbn"
 	CIDRReservation = "scr"
 	Peering         = "pcx"
 	PrefixList      = "pl"
@@ -87,7 +90,9 @@ func Beside(prefix, id string) string {
 // the 8 of EC2's older ids.
 func Valid(prefix, s string) bool {
 	rest, ok := strings.CutPrefix(s, prefix+"-")
-	if !ok || len(rest) != digits && len(rest) != 8 {
+	if ok && prefix == Fleet && len(rest) == 36 {
+		rest = strings.ReplaceAll(rest, "-", "")
+	} else if !ok || len(rest) != digits && len(rest) != 8 {
 		return false
 	}
 	for _, c := range rest {
@@ -96,4 +101,13 @@ func Valid(prefix, s string) bool {
 		}
 	}
 	return true
+}
+
+// UUID returns a random one, as other services than EC2 have for ids.
+func UUID() string {
+	b := make([]byte, 16)
+	_, _ = rand.Read(b) // crypto/rand.Read never fails: it ends the program instead
+	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
+	h := hex.EncodeToString(b)
+	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }

@@ -201,9 +201,16 @@ func (c *cluster) aws(out any, args ...string) error {
 	return json.Unmarshal(b, out)
 }
 
-// call makes one signed call to one server.
+// versions are those of the services' APIs.
+var versions = map[string]string{"ec2": "2016-11-15", "autoscaling": "2011-01-01", "elasticloadbalancing": "2015-12-01"}
+
+// call makes one signed call to one server. The action is EC2's, or written as SERVICE:ACTION.
 func (c *cluster) call(ctx context.Context, server, action string, params ...string) (string, error) {
-	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
+	service := "ec2"
+	if other, name, ok := strings.Cut(action, ":"); ok {
+		service, action = other, name
+	}
+	form := url.Values{"Action": {action}, "Version": {versions[service]}}
 	for i := 0; i+1 < len(params); i += 2 {
 		form.Set(params[i], params[i+1])
 	}
@@ -219,7 +226,7 @@ func (c *cluster) call(ctx context.Context, server, action string, params ...str
 		return "", err
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
-	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "ec2"}
+	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
 	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
 		return "", err
 	}

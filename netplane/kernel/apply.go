@@ -150,7 +150,7 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		if err := k.applySysctls(b.Sysctls, b.Name); err != nil {
 			return err
 		}
-		_, err := k.applyTables(ctx, b.Name, b.Tables, nil)
+		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, k.state(b.Name).udp), nil)
 		return err
 	})
 	if err != nil {

@@ -94,6 +94,8 @@ type Interface struct {
 	// Connect says that it is an instance connect endpoint's: there is such a namespace, too, from which the agent
 	// connects to others. To the VPC it is as any guest.
 	Connect bool
+	// Balancer says, with Connect, that it is a load balancer's node, which also takes connections.
+	Balancer bool
 }
 
 // Boxed reports whether a namespace of ours stands behind the interface, and no guest.

@@ -2,7 +2,9 @@ package plan
 
 import (
 	"fmt"
+	"maps"
 	"net/netip"
+	"slices"
 )
 
 // NATBox is a NAT gateway: a namespace that stands behind a port of its subnet's bridge as a
@@ -43,6 +45,13 @@ func (n *nsBuilder) natBox(i Interface) NATBox {
 }
 
 func boxTables(i Interface) []Table {
+	if i.Balancer { // its security groups are asked in the VPC's namespace
+		return []Table{{Name: "filter", Chains: []Chain{
+			{Name: "INPUT", Policy: "ACCEPT"},
+			{Name: "FORWARD", Policy: "DROP", Rules: []string{"-m conntrack --ctstate DNAT -j ACCEPT"}},
+			{Name: "OUTPUT", Policy: "ACCEPT"},
+		}}}
+	}
 	if i.Connect {
 		return []Table{{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "DROP", Rules: []string{"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}},
@@ -68,6 +77,22 @@ func boxTables(i Interface) []Table {
 			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-o eth0 -j SNAT --to-source %s", i.PrivateIP)}},
 		}},
 	}
+}
+
+// UDPTable sends each new flow to a port of a load balancer's node to one of that port's targets, by chance.
+func UDPTable(targets map[uint16][]netip.AddrPort) Table {
+	var rules []string
+	for _, port := range slices.Sorted(maps.Keys(targets)) {
+		for k, to := range targets[port] {
+			rules = append(rules, fmt.Sprintf("-p udp -m udp --dport %d -m statistic --mode random --probability %.11f -j DNAT --to-destination %s", port, 1/float64(len(targets[port])-k), to))
+		}
+	}
+	return Table{Name: "nat", Chains: []Chain{
+		{Name: "PREROUTING", Policy: "ACCEPT", Rules: rules},
+		{Name: "INPUT", Policy: "ACCEPT"},
+		{Name: "OUTPUT", Policy: "ACCEPT"},
+		{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{"-p udp -j MASQUERADE"}},
+	}}
 }
 
 func natSysctls() []Sysctl {

@@ -167,7 +167,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56, 0}
+	return file_agent_proto_rawDescGZIP(), []int{58, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -215,7 +215,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58, 0}
+	return file_agent_proto_rawDescGZIP(), []int{60, 0}
 }
 
 type VolumeStatus_State int32
@@ -264,7 +264,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60, 0}
+	return file_agent_proto_rawDescGZIP(), []int{62, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -317,7 +317,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 0}
+	return file_agent_proto_rawDescGZIP(), []int{63, 0}
 }
 
 type Measurements struct {
@@ -375,7 +375,8 @@ func (x *Measurements) GetMeasurements() []*Measurement {
 // Measurement is the values of one thing at one time.
 type Measurement struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Of            string                 `protobuf:"bytes,1,opt,name=of,proto3" json:"of,omitempty"` // the id of an instance or a volume
+	Of            string                 `protobuf:"bytes,1,opt,name=of,proto3" json:"of,omitempty"`                                      // the id of an instance, a volume or a load balancer's node
+	TargetGroup   string                 `protobuf:"bytes,4,opt,name=target_group,json=targetGroup,proto3" json:"target_group,omitempty"` // the part of a node's traffic that was measured; empty for all
 	AtUnixMilli   int64                  `protobuf:"varint,2,opt,name=at_unix_milli,json=atUnixMilli,proto3" json:"at_unix_milli,omitempty"`
 	Values        map[string]float64     `protobuf:"bytes,3,rep,name=values,proto3" json:"values,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by CloudWatch's names
 	unknownFields protoimpl.UnknownFields
@@ -415,6 +416,13 @@ func (*Measurement) Descriptor() ([]byte, []int) {
 func (x *Measurement) GetOf() string {
 	if x != nil {
 		return x.Of
+	}
+	return ""
+}
+
+func (x *Measurement) GetTargetGroup() string {
+	if x != nil {
+		return x.TargetGroup
 	}
 	return ""
 }
@@ -2500,6 +2508,7 @@ type NATGateway struct {
 	Interface     *Interface             `protobuf:"bytes,2,opt,name=interface,proto3" json:"interface,omitempty"`
 	Deleted       bool                   `protobuf:"varint,170,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	Endpoint      bool                   `protobuf:"varint,410,opt,name=endpoint,proto3" json:"endpoint,omitempty"` // it is an instance connect endpoint: OpenTunnel begins connections there
+	Balancer      *Balancer              `protobuf:"bytes,600,opt,name=balancer,proto3" json:"balancer,omitempty"`  // it is a node of this load balancer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2562,6 +2571,159 @@ func (x *NATGateway) GetEndpoint() bool {
 	return false
 }
 
+func (x *NATGateway) GetBalancer() *Balancer {
+	if x != nil {
+		return x.Balancer
+	}
+	return nil
+}
+
+// Balancer is all that a node of a load balancer needs. Attributes have ELB's names, and are left out where they have their defaults.
+type Balancer struct {
+	state         protoimpl.MessageState  `protogen:"open.v1"`
+	Arn           string                  `protobuf:"bytes,1,opt,name=arn,proto3" json:"arn,omitempty"`
+	Attributes    map[string]string       `protobuf:"bytes,2,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Listeners     []*Balancer_Listener    `protobuf:"bytes,3,rep,name=listeners,proto3" json:"listeners,omitempty"`
+	Groups        []*Balancer_TargetGroup `protobuf:"bytes,4,rep,name=groups,proto3" json:"groups,omitempty"`
+	Peers         map[string]string       `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // the hosts of its other nodes: address and port of their tunnels, by id
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer) Reset() {
+	*x = Balancer{}
+	mi := &file_agent_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer) ProtoMessage() {}
+
+func (x *Balancer) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
+func (*Balancer) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Balancer) GetArn() string {
+	if x != nil {
+		return x.Arn
+	}
+	return ""
+}
+
+func (x *Balancer) GetAttributes() map[string]string {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
+func (x *Balancer) GetListeners() []*Balancer_Listener {
+	if x != nil {
+		return x.Listeners
+	}
+	return nil
+}
+
+func (x *Balancer) GetGroups() []*Balancer_TargetGroup {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+func (x *Balancer) GetPeers() map[string]string {
+	if x != nil {
+		return x.Peers
+	}
+	return nil
+}
+
+// NodeStatus is what a node of a load balancer has found.
+type NodeStatus struct {
+	state         protoimpl.MessageState        `protogen:"open.v1"`
+	Id            string                        `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Failure       string                        `protobuf:"bytes,2,opt,name=failure,proto3" json:"failure,omitempty"`                                                                           // why it does not run as described
+	Targets       map[string]*NodeStatus_Health `protobuf:"bytes,3,rep,name=targets,proto3" json:"targets,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by Target.id
+	Silent        []string                      `protobuf:"bytes,4,rep,name=silent,proto3" json:"silent,omitempty"`                                                                             // peers that have stopped answering
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeStatus) Reset() {
+	*x = NodeStatus{}
+	mi := &file_agent_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeStatus) ProtoMessage() {}
+
+func (x *NodeStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
+func (*NodeStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *NodeStatus) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *NodeStatus) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
+func (x *NodeStatus) GetTargets() map[string]*NodeStatus_Health {
+	if x != nil {
+		return x.Targets
+	}
+	return nil
+}
+
+func (x *NodeStatus) GetSilent() []string {
+	if x != nil {
+		return x.Silent
+	}
+	return nil
+}
+
 // Metadata is what the instance may read of itself.
 type Metadata struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -2591,14 +2753,15 @@ type Metadata struct {
 	PendingUnixNano int64                  `protobuf:"varint,24,opt,name=pending_unix_nano,json=pendingUnixNano,proto3" json:"pending_unix_nano,omitempty"` // pendingTime of the identity document
 	Interfaces      []*InterfaceMeta       `protobuf:"bytes,25,rep,name=interfaces,proto3" json:"interfaces,omitempty"`
 	ImageAncestor   string                 `protobuf:"bytes,26,opt,name=image_ancestor,json=imageAncestor,proto3" json:"image_ancestor,omitempty"`
-	Profile         *InstanceProfile       `protobuf:"bytes,310,opt,name=profile,proto3" json:"profile,omitempty"` // none: the instance has no role
+	Profile         *InstanceProfile       `protobuf:"bytes,310,opt,name=profile,proto3" json:"profile,omitempty"`                                                                           // none: the instance has no role
+	Notices         map[string]string      `protobuf:"bytes,600,rep,name=notices,proto3" json:"notices,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // more of meta-data by path, such as spot/instance-action
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2610,7 +2773,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2623,7 +2786,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -2815,6 +2978,13 @@ func (x *Metadata) GetProfile() *InstanceProfile {
 	return nil
 }
 
+func (x *Metadata) GetNotices() map[string]string {
+	if x != nil {
+		return x.Notices
+	}
+	return nil
+}
+
 // InstanceProfile names what an instance has its role by.
 type InstanceProfile struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2827,7 +2997,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2839,7 +3009,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2852,7 +3022,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -2900,7 +3070,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2912,7 +3082,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2925,7 +3095,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -3044,7 +3214,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3056,7 +3226,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3069,7 +3239,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -3119,7 +3289,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3131,7 +3301,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3144,7 +3314,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Volume) GetId() string {
@@ -3263,7 +3433,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3275,7 +3445,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3288,7 +3458,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -3315,7 +3485,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3327,7 +3497,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3340,7 +3510,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -3362,7 +3532,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3374,7 +3544,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3387,7 +3557,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -3431,7 +3601,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3443,7 +3613,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3456,7 +3626,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Snapshot) GetId() string {
@@ -3545,7 +3715,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3557,7 +3727,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3570,7 +3740,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Import) GetUrl() string {
@@ -3638,7 +3808,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3650,7 +3820,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3663,7 +3833,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Export) GetId() string {
@@ -3727,7 +3897,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3739,7 +3909,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3752,7 +3922,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -3790,7 +3960,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3802,7 +3972,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3815,7 +3985,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Line) GetId() string {
@@ -3866,7 +4036,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3878,7 +4048,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3891,7 +4061,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *VPC) GetId() string {
@@ -3988,7 +4158,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4000,7 +4170,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4013,7 +4183,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ACL) GetId() string {
@@ -4044,7 +4214,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4056,7 +4226,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4069,7 +4239,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -4126,7 +4296,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4138,7 +4308,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4151,7 +4321,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Peering) GetId() string {
@@ -4192,7 +4362,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4204,7 +4374,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4217,7 +4387,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *PrefixList) GetId() string {
@@ -4248,7 +4418,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4260,7 +4430,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4273,7 +4443,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Name) GetHost() string {
@@ -4321,7 +4491,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4333,7 +4503,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4346,7 +4516,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *FlowLog) GetId() string {
@@ -4412,7 +4582,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4424,7 +4594,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4437,7 +4607,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -4490,7 +4660,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4502,7 +4672,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4515,7 +4685,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Subnet) GetId() string {
@@ -4577,7 +4747,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4589,7 +4759,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4602,7 +4772,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Route) GetDestination() string {
@@ -4631,7 +4801,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4643,7 +4813,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4656,7 +4826,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -4682,7 +4852,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4694,7 +4864,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4707,7 +4877,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Remote) GetId() string {
@@ -4779,7 +4949,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4791,7 +4961,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4804,7 +4974,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Group) GetId() string {
@@ -4858,7 +5028,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4870,7 +5040,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4883,7 +5053,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Neighbour) GetId() string {
@@ -4937,7 +5107,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4949,7 +5119,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4962,7 +5132,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Rule) GetId() string {
@@ -5027,6 +5197,7 @@ type Report struct {
 	Boots         []*BootStatus          `protobuf:"bytes,1,rep,name=boots,proto3" json:"boots,omitempty"`
 	Volumes       []*VolumeStatus        `protobuf:"bytes,2,rep,name=volumes,proto3" json:"volumes,omitempty"`
 	Nats          []*NATStatus           `protobuf:"bytes,170,rep,name=nats,proto3" json:"nats,omitempty"`
+	Nodes         []*NodeStatus          `protobuf:"bytes,600,rep,name=nodes,proto3" json:"nodes,omitempty"`
 	Snapshots     []*SnapshotStatus      `protobuf:"bytes,290,rep,name=snapshots,proto3" json:"snapshots,omitempty"`
 	Templates     []*TemplateStatus      `protobuf:"bytes,500,rep,name=templates,proto3" json:"templates,omitempty"`
 	Kept          *KeptGuests            `protobuf:"bytes,200,opt,name=kept,proto3" json:"kept,omitempty"` // none: nothing is said of them
@@ -5037,7 +5208,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5049,7 +5220,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5062,7 +5233,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -5082,6 +5253,13 @@ func (x *Report) GetVolumes() []*VolumeStatus {
 func (x *Report) GetNats() []*NATStatus {
 	if x != nil {
 		return x.Nats
+	}
+	return nil
+}
+
+func (x *Report) GetNodes() []*NodeStatus {
+	if x != nil {
+		return x.Nodes
 	}
 	return nil
 }
@@ -5124,7 +5302,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5136,7 +5314,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5149,7 +5327,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -5172,7 +5350,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5184,7 +5362,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5197,7 +5375,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -5248,7 +5426,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5260,7 +5438,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5273,7 +5451,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -5351,7 +5529,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5363,7 +5541,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5376,7 +5554,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *NATStatus) GetId() string {
@@ -5419,7 +5597,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5431,7 +5609,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5444,7 +5622,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -5563,7 +5741,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5575,7 +5753,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5588,7 +5766,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -5616,7 +5794,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5628,7 +5806,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5641,7 +5819,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Step) GetName() string {
@@ -5681,7 +5859,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5693,7 +5871,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5706,7 +5884,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -5785,7 +5963,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5797,7 +5975,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5810,7 +5988,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -5919,7 +6097,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5931,7 +6109,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5944,7 +6122,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Command) GetId() uint64 {
@@ -6215,7 +6393,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6227,7 +6405,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6240,7 +6418,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -6261,7 +6439,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6273,7 +6451,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6286,7 +6464,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -6309,7 +6487,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6321,7 +6499,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6334,7 +6512,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *KeepState) GetName() string {
@@ -6379,7 +6557,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6391,7 +6569,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6404,7 +6582,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -6451,7 +6629,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6463,7 +6641,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6476,7 +6654,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -6532,7 +6710,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6544,7 +6722,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6557,7 +6735,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -6593,7 +6771,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6605,7 +6783,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6618,7 +6796,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -6655,7 +6833,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6667,7 +6845,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6680,7 +6858,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -6722,7 +6900,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +6912,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +6925,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -6774,7 +6952,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6786,7 +6964,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6799,7 +6977,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -6826,7 +7004,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6838,7 +7016,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6851,7 +7029,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -6879,7 +7057,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6891,7 +7069,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6904,7 +7082,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -6934,7 +7112,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6946,7 +7124,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6959,7 +7137,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -6999,7 +7177,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7011,7 +7189,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7024,7 +7202,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -7051,7 +7229,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7063,7 +7241,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7076,7 +7254,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -7150,7 +7328,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7162,7 +7340,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7175,7 +7353,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -7233,7 +7411,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7245,7 +7423,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7258,7 +7436,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -7300,7 +7478,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7312,7 +7490,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7325,7 +7503,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Watch) GetName() string {
@@ -7388,7 +7566,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7400,7 +7578,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7413,7 +7591,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *EndWatch) GetName() string {
@@ -7446,7 +7624,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7458,7 +7636,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7471,7 +7649,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -7536,7 +7714,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7548,7 +7726,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7561,7 +7739,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Sighting) GetLink() string {
@@ -7604,7 +7782,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7616,7 +7794,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7629,7 +7807,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -7673,7 +7851,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7685,7 +7863,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7698,7 +7876,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -7748,7 +7926,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7760,7 +7938,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7773,7 +7951,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Visitor) GetHostId() string {
@@ -7805,7 +7983,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7817,7 +7995,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7830,7 +8008,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 type TrustReply struct {
@@ -7842,7 +8020,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7854,7 +8032,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7867,7 +8045,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -7888,7 +8066,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7900,7 +8078,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7913,7 +8091,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -7945,7 +8123,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7957,7 +8135,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7970,7 +8148,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -8026,7 +8204,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8038,7 +8216,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8051,7 +8229,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -8081,7 +8259,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8093,7 +8271,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8106,7 +8284,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -8130,6 +8308,622 @@ func (x *ConnectKeysReply) GetStaples() map[string]string {
 	return nil
 }
 
+type Balancer_Listener struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Protocol      string                 `protobuf:"bytes,1,opt,name=protocol,proto3" json:"protocol,omitempty"`
+	Port          int32                  `protobuf:"varint,2,opt,name=port,proto3" json:"port,omitempty"`
+	Routes        []*Balancer_Route      `protobuf:"bytes,3,rep,name=routes,proto3" json:"routes,omitempty"`                              // by priority; the last has no conditions
+	Certificates  [][]byte               `protobuf:"bytes,4,rep,name=certificates,proto3" json:"certificates,omitempty"`                  // PEM with chain and key; the first is the default
+	TlsVersions   []string               `protobuf:"bytes,5,rep,name=tls_versions,json=tlsVersions,proto3" json:"tls_versions,omitempty"` // oldest first
+	Ciphers       []string               `protobuf:"bytes,6,rep,name=ciphers,proto3" json:"ciphers,omitempty"`
+	AlpnPolicy    string                 `protobuf:"bytes,7,opt,name=alpn_policy,json=alpnPolicy,proto3" json:"alpn_policy,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Listener) Reset() {
+	*x = Balancer_Listener{}
+	mi := &file_agent_proto_msgTypes[98]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Listener) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Listener) ProtoMessage() {}
+
+func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[98]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
+func (*Balancer_Listener) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 2}
+}
+
+func (x *Balancer_Listener) GetProtocol() string {
+	if x != nil {
+		return x.Protocol
+	}
+	return ""
+}
+
+func (x *Balancer_Listener) GetPort() int32 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+func (x *Balancer_Listener) GetRoutes() []*Balancer_Route {
+	if x != nil {
+		return x.Routes
+	}
+	return nil
+}
+
+func (x *Balancer_Listener) GetCertificates() [][]byte {
+	if x != nil {
+		return x.Certificates
+	}
+	return nil
+}
+
+func (x *Balancer_Listener) GetTlsVersions() []string {
+	if x != nil {
+		return x.TlsVersions
+	}
+	return nil
+}
+
+func (x *Balancer_Listener) GetCiphers() []string {
+	if x != nil {
+		return x.Ciphers
+	}
+	return nil
+}
+
+func (x *Balancer_Listener) GetAlpnPolicy() string {
+	if x != nil {
+		return x.AlpnPolicy
+	}
+	return ""
+}
+
+type Balancer_Route struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conditions    []*Balancer_Condition  `protobuf:"bytes,1,rep,name=conditions,proto3" json:"conditions,omitempty"`
+	Forward       []*Balancer_Share      `protobuf:"bytes,2,rep,name=forward,proto3" json:"forward,omitempty"`
+	StickySeconds int32                  `protobuf:"varint,3,opt,name=sticky_seconds,json=stickySeconds,proto3" json:"sticky_seconds,omitempty"`
+	Status        int32                  `protobuf:"varint,4,opt,name=status,proto3" json:"status,omitempty"`    // of a redirect or a fixed response
+	Location      string                 `protobuf:"bytes,5,opt,name=location,proto3" json:"location,omitempty"` // with #{host} and the like
+	ContentType   string                 `protobuf:"bytes,6,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`
+	Body          []byte                 `protobuf:"bytes,7,opt,name=body,proto3" json:"body,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Route) Reset() {
+	*x = Balancer_Route{}
+	mi := &file_agent_proto_msgTypes[99]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Route) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Route) ProtoMessage() {}
+
+func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[99]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
+func (*Balancer_Route) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 3}
+}
+
+func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
+	if x != nil {
+		return x.Conditions
+	}
+	return nil
+}
+
+func (x *Balancer_Route) GetForward() []*Balancer_Share {
+	if x != nil {
+		return x.Forward
+	}
+	return nil
+}
+
+func (x *Balancer_Route) GetStickySeconds() int32 {
+	if x != nil {
+		return x.StickySeconds
+	}
+	return 0
+}
+
+func (x *Balancer_Route) GetStatus() int32 {
+	if x != nil {
+		return x.Status
+	}
+	return 0
+}
+
+func (x *Balancer_Route) GetLocation() string {
+	if x != nil {
+		return x.Location
+	}
+	return ""
+}
+
+func (x *Balancer_Route) GetContentType() string {
+	if x != nil {
+		return x.ContentType
+	}
+	return ""
+}
+
+func (x *Balancer_Route) GetBody() []byte {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
+type Balancer_Condition struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Field         string                 `protobuf:"bytes,1,opt,name=field,proto3" json:"field,omitempty"`
+	Header        string                 `protobuf:"bytes,2,opt,name=header,proto3" json:"header,omitempty"`
+	Values        []string               `protobuf:"bytes,3,rep,name=values,proto3" json:"values,omitempty"` // of query-string: key=value
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Condition) Reset() {
+	*x = Balancer_Condition{}
+	mi := &file_agent_proto_msgTypes[100]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Condition) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Condition) ProtoMessage() {}
+
+func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[100]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
+func (*Balancer_Condition) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 4}
+}
+
+func (x *Balancer_Condition) GetField() string {
+	if x != nil {
+		return x.Field
+	}
+	return ""
+}
+
+func (x *Balancer_Condition) GetHeader() string {
+	if x != nil {
+		return x.Header
+	}
+	return ""
+}
+
+func (x *Balancer_Condition) GetValues() []string {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
+type Balancer_Share struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Group         string                 `protobuf:"bytes,1,opt,name=group,proto3" json:"group,omitempty"`
+	Weight        int32                  `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Share) Reset() {
+	*x = Balancer_Share{}
+	mi := &file_agent_proto_msgTypes[101]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Share) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Share) ProtoMessage() {}
+
+func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[101]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
+func (*Balancer_Share) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 5}
+}
+
+func (x *Balancer_Share) GetGroup() string {
+	if x != nil {
+		return x.Group
+	}
+	return ""
+}
+
+func (x *Balancer_Share) GetWeight() int32 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+type Balancer_TargetGroup struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Arn           string                 `protobuf:"bytes,1,opt,name=arn,proto3" json:"arn,omitempty"`
+	Protocol      string                 `protobuf:"bytes,2,opt,name=protocol,proto3" json:"protocol,omitempty"`
+	Version       string                 `protobuf:"bytes,3,opt,name=version,proto3" json:"version,omitempty"`
+	Attributes    map[string]string      `protobuf:"bytes,4,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Check         *Balancer_Check        `protobuf:"bytes,5,opt,name=check,proto3" json:"check,omitempty"` // none: all targets count as healthy
+	Targets       []*Balancer_Target     `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_TargetGroup) Reset() {
+	*x = Balancer_TargetGroup{}
+	mi := &file_agent_proto_msgTypes[102]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_TargetGroup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_TargetGroup) ProtoMessage() {}
+
+func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[102]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
+func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 6}
+}
+
+func (x *Balancer_TargetGroup) GetArn() string {
+	if x != nil {
+		return x.Arn
+	}
+	return ""
+}
+
+func (x *Balancer_TargetGroup) GetProtocol() string {
+	if x != nil {
+		return x.Protocol
+	}
+	return ""
+}
+
+func (x *Balancer_TargetGroup) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
+func (x *Balancer_TargetGroup) GetAttributes() map[string]string {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
+func (x *Balancer_TargetGroup) GetCheck() *Balancer_Check {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
+func (x *Balancer_TargetGroup) GetTargets() []*Balancer_Target {
+	if x != nil {
+		return x.Targets
+	}
+	return nil
+}
+
+type Balancer_Check struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Protocol      string                 `protobuf:"bytes,1,opt,name=protocol,proto3" json:"protocol,omitempty"`
+	Port          int32                  `protobuf:"varint,2,opt,name=port,proto3" json:"port,omitempty"` // 0: the target's
+	Path          string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
+	IntervalMs    int64                  `protobuf:"varint,4,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"`
+	TimeoutMs     int64                  `protobuf:"varint,5,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
+	Healthy       int32                  `protobuf:"varint,6,opt,name=healthy,proto3" json:"healthy,omitempty"`
+	Unhealthy     int32                  `protobuf:"varint,7,opt,name=unhealthy,proto3" json:"unhealthy,omitempty"`
+	Matcher       string                 `protobuf:"bytes,8,opt,name=matcher,proto3" json:"matcher,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Check) Reset() {
+	*x = Balancer_Check{}
+	mi := &file_agent_proto_msgTypes[103]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Check) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Check) ProtoMessage() {}
+
+func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[103]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
+func (*Balancer_Check) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 7}
+}
+
+func (x *Balancer_Check) GetProtocol() string {
+	if x != nil {
+		return x.Protocol
+	}
+	return ""
+}
+
+func (x *Balancer_Check) GetPort() int32 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+func (x *Balancer_Check) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *Balancer_Check) GetIntervalMs() int64 {
+	if x != nil {
+		return x.IntervalMs
+	}
+	return 0
+}
+
+func (x *Balancer_Check) GetTimeoutMs() int64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
+}
+
+func (x *Balancer_Check) GetHealthy() int32 {
+	if x != nil {
+		return x.Healthy
+	}
+	return 0
+}
+
+func (x *Balancer_Check) GetUnhealthy() int32 {
+	if x != nil {
+		return x.Unhealthy
+	}
+	return 0
+}
+
+func (x *Balancer_Check) GetMatcher() string {
+	if x != nil {
+		return x.Matcher
+	}
+	return ""
+}
+
+type Balancer_Target struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`           // another one for each registration
+	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"` // with the port
+	Draining      bool                   `protobuf:"varint,3,opt,name=draining,proto3" json:"draining,omitempty"`
+	Healthy       bool                   `protobuf:"varint,4,opt,name=healthy,proto3" json:"healthy,omitempty"` // as the servers know it: where a node that starts begins
+	Far           bool                   `protobuf:"varint,5,opt,name=far,proto3" json:"far,omitempty"`         // in another zone, with cross-zone balancing off
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Balancer_Target) Reset() {
+	*x = Balancer_Target{}
+	mi := &file_agent_proto_msgTypes[104]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Balancer_Target) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Balancer_Target) ProtoMessage() {}
+
+func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[104]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
+func (*Balancer_Target) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{24, 8}
+}
+
+func (x *Balancer_Target) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Balancer_Target) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *Balancer_Target) GetDraining() bool {
+	if x != nil {
+		return x.Draining
+	}
+	return false
+}
+
+func (x *Balancer_Target) GetHealthy() bool {
+	if x != nil {
+		return x.Healthy
+	}
+	return false
+}
+
+func (x *Balancer_Target) GetFar() bool {
+	if x != nil {
+		return x.Far
+	}
+	return false
+}
+
+type NodeStatus_Health struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	State         string                 `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeStatus_Health) Reset() {
+	*x = NodeStatus_Health{}
+	mi := &file_agent_proto_msgTypes[107]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeStatus_Health) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeStatus_Health) ProtoMessage() {}
+
+func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[107]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
+func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{25, 1}
+}
+
+func (x *NodeStatus_Health) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *NodeStatus_Health) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *NodeStatus_Health) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
 var File_agent_proto protoreflect.FileDescriptor
 
 const file_agent_proto_rawDesc = "" +
@@ -8137,9 +8931,10 @@ const file_agent_proto_rawDesc = "" +
 	"\vagent.proto\x12\rmica.agent.v1\"g\n" +
 	"\fMeasurements\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12>\n" +
-	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\xbc\x01\n" +
+	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\xdf\x01\n" +
 	"\vMeasurement\x12\x0e\n" +
-	"\x02of\x18\x01 \x01(\tR\x02of\x12\"\n" +
+	"\x02of\x18\x01 \x01(\tR\x02of\x12!\n" +
+	"\ftarget_group\x18\x04 \x01(\tR\vtargetGroup\x12\"\n" +
 	"\rat_unix_milli\x18\x02 \x01(\x03R\vatUnixMilli\x12>\n" +
 	"\x06values\x18\x03 \x03(\v2&.mica.agent.v1.Measurement.ValuesEntryR\x06values\x1a9\n" +
 	"\vValuesEntry\x12\x10\n" +
@@ -8330,13 +9125,97 @@ const file_agent_proto_rawDesc = "" +
 	"\x0ePrivateAddress\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\x8c\x01\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xc2\x01\n" +
 	"\n" +
 	"NATGateway\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x126\n" +
 	"\tinterface\x18\x02 \x01(\v2\x18.mica.agent.v1.InterfaceR\tinterface\x12\x19\n" +
 	"\adeleted\x18\xaa\x01 \x01(\bR\adeleted\x12\x1b\n" +
-	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\"\xe3\a\n" +
+	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\x124\n" +
+	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\"\xe4\r\n" +
+	"\bBalancer\x12\x10\n" +
+	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
+	"\n" +
+	"attributes\x18\x02 \x03(\v2'.mica.agent.v1.Balancer.AttributesEntryR\n" +
+	"attributes\x12>\n" +
+	"\tlisteners\x18\x03 \x03(\v2 .mica.agent.v1.Balancer.ListenerR\tlisteners\x12;\n" +
+	"\x06groups\x18\x04 \x03(\v2#.mica.agent.v1.Balancer.TargetGroupR\x06groups\x128\n" +
+	"\x05peers\x18\x05 \x03(\v2\".mica.agent.v1.Balancer.PeersEntryR\x05peers\x1a=\n" +
+	"\x0fAttributesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
+	"\n" +
+	"PeersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xf3\x01\n" +
+	"\bListener\x12\x1a\n" +
+	"\bprotocol\x18\x01 \x01(\tR\bprotocol\x12\x12\n" +
+	"\x04port\x18\x02 \x01(\x05R\x04port\x125\n" +
+	"\x06routes\x18\x03 \x03(\v2\x1d.mica.agent.v1.Balancer.RouteR\x06routes\x12\"\n" +
+	"\fcertificates\x18\x04 \x03(\fR\fcertificates\x12!\n" +
+	"\ftls_versions\x18\x05 \x03(\tR\vtlsVersions\x12\x18\n" +
+	"\aciphers\x18\x06 \x03(\tR\aciphers\x12\x1f\n" +
+	"\valpn_policy\x18\a \x01(\tR\n" +
+	"alpnPolicy\x1a\x95\x02\n" +
+	"\x05Route\x12A\n" +
+	"\n" +
+	"conditions\x18\x01 \x03(\v2!.mica.agent.v1.Balancer.ConditionR\n" +
+	"conditions\x127\n" +
+	"\aforward\x18\x02 \x03(\v2\x1d.mica.agent.v1.Balancer.ShareR\aforward\x12%\n" +
+	"\x0esticky_seconds\x18\x03 \x01(\x05R\rstickySeconds\x12\x16\n" +
+	"\x06status\x18\x04 \x01(\x05R\x06status\x12\x1a\n" +
+	"\blocation\x18\x05 \x01(\tR\blocation\x12!\n" +
+	"\fcontent_type\x18\x06 \x01(\tR\vcontentType\x12\x12\n" +
+	"\x04body\x18\a \x01(\fR\x04body\x1aQ\n" +
+	"\tCondition\x12\x14\n" +
+	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
+	"\x06header\x18\x02 \x01(\tR\x06header\x12\x16\n" +
+	"\x06values\x18\x03 \x03(\tR\x06values\x1a5\n" +
+	"\x05Share\x12\x14\n" +
+	"\x05group\x18\x01 \x01(\tR\x05group\x12\x16\n" +
+	"\x06weight\x18\x02 \x01(\x05R\x06weight\x1a\xd8\x02\n" +
+	"\vTargetGroup\x12\x10\n" +
+	"\x03arn\x18\x01 \x01(\tR\x03arn\x12\x1a\n" +
+	"\bprotocol\x18\x02 \x01(\tR\bprotocol\x12\x18\n" +
+	"\aversion\x18\x03 \x01(\tR\aversion\x12S\n" +
+	"\n" +
+	"attributes\x18\x04 \x03(\v23.mica.agent.v1.Balancer.TargetGroup.AttributesEntryR\n" +
+	"attributes\x123\n" +
+	"\x05check\x18\x05 \x01(\v2\x1d.mica.agent.v1.Balancer.CheckR\x05check\x128\n" +
+	"\atargets\x18\x06 \x03(\v2\x1e.mica.agent.v1.Balancer.TargetR\atargets\x1a=\n" +
+	"\x0fAttributesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xdd\x01\n" +
+	"\x05Check\x12\x1a\n" +
+	"\bprotocol\x18\x01 \x01(\tR\bprotocol\x12\x12\n" +
+	"\x04port\x18\x02 \x01(\x05R\x04port\x12\x12\n" +
+	"\x04path\x18\x03 \x01(\tR\x04path\x12\x1f\n" +
+	"\vinterval_ms\x18\x04 \x01(\x03R\n" +
+	"intervalMs\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\x05 \x01(\x03R\ttimeoutMs\x12\x18\n" +
+	"\ahealthy\x18\x06 \x01(\x05R\ahealthy\x12\x1c\n" +
+	"\tunhealthy\x18\a \x01(\x05R\tunhealthy\x12\x18\n" +
+	"\amatcher\x18\b \x01(\tR\amatcher\x1az\n" +
+	"\x06Target\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
+	"\bdraining\x18\x03 \x01(\bR\bdraining\x12\x18\n" +
+	"\ahealthy\x18\x04 \x01(\bR\ahealthy\x12\x10\n" +
+	"\x03far\x18\x05 \x01(\bR\x03far\"\xba\x02\n" +
+	"\n" +
+	"NodeStatus\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
+	"\afailure\x18\x02 \x01(\tR\afailure\x12@\n" +
+	"\atargets\x18\x03 \x03(\v2&.mica.agent.v1.NodeStatus.TargetsEntryR\atargets\x12\x16\n" +
+	"\x06silent\x18\x04 \x03(\tR\x06silent\x1a\\\n" +
+	"\fTargetsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x126\n" +
+	"\x05value\x18\x02 \x01(\v2 .mica.agent.v1.NodeStatus.HealthR\x05value:\x028\x01\x1aJ\n" +
+	"\x06Health\x12\x14\n" +
+	"\x05state\x18\x01 \x01(\tR\x05state\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"\xe0\b\n" +
 	"\bMetadata\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -8370,8 +9249,12 @@ const file_agent_proto_rawDesc = "" +
 	"interfaces\x18\x19 \x03(\v2\x1c.mica.agent.v1.InterfaceMetaR\n" +
 	"interfaces\x12%\n" +
 	"\x0eimage_ancestor\x18\x1a \x01(\tR\rimageAncestor\x129\n" +
-	"\aprofile\x18\xb6\x02 \x01(\v2\x1e.mica.agent.v1.InstanceProfileR\aprofile\x1a7\n" +
+	"\aprofile\x18\xb6\x02 \x01(\v2\x1e.mica.agent.v1.InstanceProfileR\aprofile\x12?\n" +
+	"\anotices\x18\xd8\x04 \x03(\v2$.mica.agent.v1.Metadata.NoticesEntryR\anotices\x1a7\n" +
 	"\tTagsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a:\n" +
+	"\fNoticesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +
 	"\x0fInstanceProfile\x12\x10\n" +
@@ -8567,11 +9450,12 @@ const file_agent_proto_rawDesc = "" +
 	"\x04cidr\x18\x06 \x01(\tR\x04cidr\x12\x14\n" +
 	"\x05group\x18\a \x01(\tR\x05group\x12\x1f\n" +
 	"\vprefix_list\x18\x14 \x01(\tR\n" +
-	"prefixList\"\xfb\x02\n" +
+	"prefixList\"\xad\x03\n" +
 	"\x06Report\x12/\n" +
 	"\x05boots\x18\x01 \x03(\v2\x19.mica.agent.v1.BootStatusR\x05boots\x125\n" +
 	"\avolumes\x18\x02 \x03(\v2\x1b.mica.agent.v1.VolumeStatusR\avolumes\x12-\n" +
-	"\x04nats\x18\xaa\x01 \x03(\v2\x18.mica.agent.v1.NATStatusR\x04nats\x12<\n" +
+	"\x04nats\x18\xaa\x01 \x03(\v2\x18.mica.agent.v1.NATStatusR\x04nats\x120\n" +
+	"\x05nodes\x18\xd8\x04 \x03(\v2\x19.mica.agent.v1.NodeStatusR\x05nodes\x12<\n" +
 	"\tsnapshots\x18\xa2\x02 \x03(\v2\x1d.mica.agent.v1.SnapshotStatusR\tsnapshots\x12<\n" +
 	"\ttemplates\x18\xf4\x03 \x03(\v2\x1d.mica.agent.v1.TemplateStatusR\ttemplates\x12.\n" +
 	"\x04kept\x18\xc8\x01 \x01(\v2\x19.mica.agent.v1.KeptGuestsR\x04kept\x12.\n" +
@@ -8872,122 +9756,137 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 97)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 112)
 var file_agent_proto_goTypes = []any{
-	(Boot_Want)(0),              // 0: mica.agent.v1.Boot.Want
-	(Interface_Detach)(0),       // 1: mica.agent.v1.Interface.Detach
-	(NATStatus_State)(0),        // 2: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0), // 3: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),     // 4: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),   // 5: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),        // 6: mica.agent.v1.Measurements
-	(*Measurement)(nil),         // 7: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),        // 8: mica.agent.v1.MeasureReply
-	(*FromAgent)(nil),           // 9: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),             // 10: mica.agent.v1.ToAgent
-	(*Redirect)(nil),            // 11: mica.agent.v1.Redirect
-	(*Servers)(nil),             // 12: mica.agent.v1.Servers
-	(*Server)(nil),              // 13: mica.agent.v1.Server
-	(*Hello)(nil),               // 14: mica.agent.v1.Hello
-	(*Welcome)(nil),             // 15: mica.agent.v1.Welcome
-	(*History)(nil),             // 16: mica.agent.v1.History
-	(*Heartbeat)(nil),           // 17: mica.agent.v1.Heartbeat
-	(*Lease)(nil),               // 18: mica.agent.v1.Lease
-	(*Update)(nil),              // 19: mica.agent.v1.Update
-	(*Item)(nil),                // 20: mica.agent.v1.Item
-	(*Boot)(nil),                // 21: mica.agent.v1.Boot
-	(*Template)(nil),            // 22: mica.agent.v1.Template
-	(*TemplateStatus)(nil),      // 23: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                // 24: mica.agent.v1.Disk
-	(*From)(nil),                // 25: mica.agent.v1.From
-	(*To)(nil),                  // 26: mica.agent.v1.To
-	(*Interface)(nil),           // 27: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),      // 28: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),          // 29: mica.agent.v1.NATGateway
-	(*Metadata)(nil),            // 30: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),     // 31: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),       // 32: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),         // 33: mica.agent.v1.AddressMeta
-	(*Volume)(nil),              // 34: mica.agent.v1.Volume
-	(*KeyRequest)(nil),          // 35: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),             // 36: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),          // 37: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),            // 38: mica.agent.v1.Snapshot
-	(*Import)(nil),              // 39: mica.agent.v1.Import
-	(*Export)(nil),              // 40: mica.agent.v1.Export
-	(*Upload)(nil),              // 41: mica.agent.v1.Upload
-	(*Line)(nil),                // 42: mica.agent.v1.Line
-	(*VPC)(nil),                 // 43: mica.agent.v1.VPC
-	(*ACL)(nil),                 // 44: mica.agent.v1.ACL
-	(*ACLEntry)(nil),            // 45: mica.agent.v1.ACLEntry
-	(*Peering)(nil),             // 46: mica.agent.v1.Peering
-	(*PrefixList)(nil),          // 47: mica.agent.v1.PrefixList
-	(*Name)(nil),                // 48: mica.agent.v1.Name
-	(*FlowLog)(nil),             // 49: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),         // 50: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),              // 51: mica.agent.v1.Subnet
-	(*Route)(nil),               // 52: mica.agent.v1.Route
-	(*Members)(nil),             // 53: mica.agent.v1.Members
-	(*Remote)(nil),              // 54: mica.agent.v1.Remote
-	(*Group)(nil),               // 55: mica.agent.v1.Group
-	(*Neighbour)(nil),           // 56: mica.agent.v1.Neighbour
-	(*Rule)(nil),                // 57: mica.agent.v1.Rule
-	(*Report)(nil),              // 58: mica.agent.v1.Report
-	(*KeptGuests)(nil),          // 59: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),           // 60: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),          // 61: mica.agent.v1.HostStatus
-	(*NATStatus)(nil),           // 62: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),          // 63: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),    // 64: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                // 65: mica.agent.v1.Step
-	(*VolumeStatus)(nil),        // 66: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),      // 67: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),             // 68: mica.agent.v1.Command
-	(*ReadVariables)(nil),       // 69: mica.agent.v1.ReadVariables
-	(*MoveRepository)(nil),      // 70: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),           // 71: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),      // 72: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),          // 73: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),           // 74: mica.agent.v1.BlockList
-	(*GetBlock)(nil),            // 75: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),            // 76: mica.agent.v1.PutBlock
-	(*EndKept)(nil),             // 77: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),       // 78: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),         // 79: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),          // 80: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),          // 81: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),         // 82: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),               // 83: mica.agent.v1.Probe
-	(*ProbeResult)(nil),         // 84: mica.agent.v1.ProbeResult
-	(*Counter)(nil),             // 85: mica.agent.v1.Counter
-	(*Watch)(nil),               // 86: mica.agent.v1.Watch
-	(*EndWatch)(nil),            // 87: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),         // 88: mica.agent.v1.WatchResult
-	(*Sighting)(nil),            // 89: mica.agent.v1.Sighting
-	(*Reply)(nil),               // 90: mica.agent.v1.Reply
-	(*Chunk)(nil),               // 91: mica.agent.v1.Chunk
-	(*Visitor)(nil),             // 92: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),        // 93: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),          // 94: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),  // 95: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),     // 96: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),  // 97: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),    // 98: mica.agent.v1.ConnectKeysReply
-	nil,                         // 99: mica.agent.v1.Measurement.ValuesEntry
-	nil,                         // 100: mica.agent.v1.Metadata.TagsEntry
-	nil,                         // 101: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                         // 102: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
+	(Interface_Detach)(0),        // 1: mica.agent.v1.Interface.Detach
+	(NATStatus_State)(0),         // 2: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),  // 3: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),      // 4: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),    // 5: mica.agent.v1.SnapshotStatus.State
+	(*Measurements)(nil),         // 6: mica.agent.v1.Measurements
+	(*Measurement)(nil),          // 7: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),         // 8: mica.agent.v1.MeasureReply
+	(*FromAgent)(nil),            // 9: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),              // 10: mica.agent.v1.ToAgent
+	(*Redirect)(nil),             // 11: mica.agent.v1.Redirect
+	(*Servers)(nil),              // 12: mica.agent.v1.Servers
+	(*Server)(nil),               // 13: mica.agent.v1.Server
+	(*Hello)(nil),                // 14: mica.agent.v1.Hello
+	(*Welcome)(nil),              // 15: mica.agent.v1.Welcome
+	(*History)(nil),              // 16: mica.agent.v1.History
+	(*Heartbeat)(nil),            // 17: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                // 18: mica.agent.v1.Lease
+	(*Update)(nil),               // 19: mica.agent.v1.Update
+	(*Item)(nil),                 // 20: mica.agent.v1.Item
+	(*Boot)(nil),                 // 21: mica.agent.v1.Boot
+	(*Template)(nil),             // 22: mica.agent.v1.Template
+	(*TemplateStatus)(nil),       // 23: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                 // 24: mica.agent.v1.Disk
+	(*From)(nil),                 // 25: mica.agent.v1.From
+	(*To)(nil),                   // 26: mica.agent.v1.To
+	(*Interface)(nil),            // 27: mica.agent.v1.Interface
+	(*PrivateAddress)(nil),       // 28: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),           // 29: mica.agent.v1.NATGateway
+	(*Balancer)(nil),             // 30: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),           // 31: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),             // 32: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),      // 33: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),        // 34: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),          // 35: mica.agent.v1.AddressMeta
+	(*Volume)(nil),               // 36: mica.agent.v1.Volume
+	(*KeyRequest)(nil),           // 37: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),              // 38: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),           // 39: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),             // 40: mica.agent.v1.Snapshot
+	(*Import)(nil),               // 41: mica.agent.v1.Import
+	(*Export)(nil),               // 42: mica.agent.v1.Export
+	(*Upload)(nil),               // 43: mica.agent.v1.Upload
+	(*Line)(nil),                 // 44: mica.agent.v1.Line
+	(*VPC)(nil),                  // 45: mica.agent.v1.VPC
+	(*ACL)(nil),                  // 46: mica.agent.v1.ACL
+	(*ACLEntry)(nil),             // 47: mica.agent.v1.ACLEntry
+	(*Peering)(nil),              // 48: mica.agent.v1.Peering
+	(*PrefixList)(nil),           // 49: mica.agent.v1.PrefixList
+	(*Name)(nil),                 // 50: mica.agent.v1.Name
+	(*FlowLog)(nil),              // 51: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),          // 52: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),               // 53: mica.agent.v1.Subnet
+	(*Route)(nil),                // 54: mica.agent.v1.Route
+	(*Members)(nil),              // 55: mica.agent.v1.Members
+	(*Remote)(nil),               // 56: mica.agent.v1.Remote
+	(*Group)(nil),                // 57: mica.agent.v1.Group
+	(*Neighbour)(nil),            // 58: mica.agent.v1.Neighbour
+	(*Rule)(nil),                 // 59: mica.agent.v1.Rule
+	(*Report)(nil),               // 60: mica.agent.v1.Report
+	(*KeptGuests)(nil),           // 61: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),            // 62: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),           // 63: mica.agent.v1.HostStatus
+	(*NATStatus)(nil),            // 64: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),           // 65: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),     // 66: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                 // 67: mica.agent.v1.Step
+	(*VolumeStatus)(nil),         // 68: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),       // 69: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),              // 70: mica.agent.v1.Command
+	(*ReadVariables)(nil),        // 71: mica.agent.v1.ReadVariables
+	(*MoveRepository)(nil),       // 72: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 73: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 74: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 75: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 76: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 77: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 78: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 79: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 80: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 81: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 82: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 83: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 84: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 85: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 86: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 87: mica.agent.v1.Counter
+	(*Watch)(nil),                // 88: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 89: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 90: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 91: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 92: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 93: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 94: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 95: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 96: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 97: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 98: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 99: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 100: mica.agent.v1.ConnectKeysReply
+	nil,                          // 101: mica.agent.v1.Measurement.ValuesEntry
+	nil,                          // 102: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 103: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),    // 104: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 105: mica.agent.v1.Balancer.Route
+	(*Balancer_Condition)(nil),   // 106: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 107: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 108: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 109: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 110: mica.agent.v1.Balancer.Target
+	nil,                          // 111: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 112: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 113: mica.agent.v1.NodeStatus.Health
+	nil,                          // 114: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 115: mica.agent.v1.Metadata.NoticesEntry
+	nil,                          // 116: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 117: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	7,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	99,  // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	101, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	14,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	17,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	58,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	90,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	60,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	92,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	15,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	19,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	68,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	70,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	18,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	11,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	12,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -8997,107 +9896,122 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 15: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	16,  // 16: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	21,  // 17: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	34,  // 18: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	43,  // 19: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	55,  // 20: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	54,  // 21: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	36,  // 18: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	45,  // 19: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	57,  // 20: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	56,  // 21: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	29,  // 22: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	49,  // 23: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	47,  // 24: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	53,  // 25: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	56,  // 26: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	38,  // 27: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	42,  // 28: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	40,  // 29: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	51,  // 23: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	49,  // 24: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	55,  // 25: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	58,  // 26: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	40,  // 27: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	44,  // 28: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	42,  // 29: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	22,  // 30: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 31: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	27,  // 32: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	30,  // 33: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	32,  // 33: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
 	25,  // 34: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	26,  // 35: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	24,  // 36: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
 	21,  // 37: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	34,  // 38: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	36,  // 38: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	1,   // 39: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
 	28,  // 40: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	1,   // 41: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
 	27,  // 42: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	100, // 43: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	32,  // 44: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	31,  // 45: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	33,  // 46: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	37,  // 47: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	41,  // 48: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	39,  // 49: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	51,  // 50: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	48,  // 51: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	44,  // 52: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	46,  // 53: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	50,  // 54: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	45,  // 55: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	52,  // 56: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	57,  // 57: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	48,  // 58: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	63,  // 59: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	66,  // 60: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	62,  // 61: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	67,  // 62: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	23,  // 63: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	59,  // 64: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	61,  // 65: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	60,  // 66: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	21,  // 67: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	34,  // 68: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	34,  // 69: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	2,   // 70: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	65,  // 71: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	64,  // 72: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	3,   // 73: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	4,   // 74: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	5,   // 75: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	78,  // 76: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	79,  // 77: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	82,  // 78: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	83,  // 79: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	86,  // 80: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	87,  // 81: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	77,  // 82: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	73,  // 83: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	75,  // 84: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	76,  // 85: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	70,  // 86: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	71,  // 87: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	72,  // 88: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	80,  // 89: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	69,  // 90: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	81,  // 91: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	85,  // 92: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	89,  // 93: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	85,  // 94: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	92,  // 95: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	101, // 96: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	102, // 97: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	9,   // 98: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	91,  // 99: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	95,  // 100: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	91,  // 101: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	93,  // 102: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	35,  // 103: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	97,  // 104: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	6,   // 105: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	10,  // 106: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	91,  // 107: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	96,  // 108: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	91,  // 109: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	94,  // 110: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	36,  // 111: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	98,  // 112: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	8,   // 113: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	106, // [106:114] is the sub-list for method output_type
-	98,  // [98:106] is the sub-list for method input_type
-	98,  // [98:98] is the sub-list for extension type_name
-	98,  // [98:98] is the sub-list for extension extendee
-	0,   // [0:98] is the sub-list for field type_name
+	30,  // 43: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	102, // 44: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	104, // 45: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	108, // 46: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	103, // 47: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	112, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	114, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	34,  // 50: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	33,  // 51: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	115, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	35,  // 53: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	39,  // 54: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	43,  // 55: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	41,  // 56: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	53,  // 57: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	50,  // 58: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	46,  // 59: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	48,  // 60: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	52,  // 61: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	47,  // 62: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	54,  // 63: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	59,  // 64: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	50,  // 65: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	65,  // 66: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	68,  // 67: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	64,  // 68: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	31,  // 69: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	69,  // 70: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	23,  // 71: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 72: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	63,  // 73: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	62,  // 74: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	21,  // 75: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	36,  // 76: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	36,  // 77: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	2,   // 78: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	67,  // 79: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	66,  // 80: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	3,   // 81: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	4,   // 82: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	5,   // 83: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 84: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	81,  // 85: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	84,  // 86: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	85,  // 87: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	88,  // 88: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	89,  // 89: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	79,  // 90: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	75,  // 91: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	77,  // 92: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	78,  // 93: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	72,  // 94: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	73,  // 95: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	74,  // 96: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	82,  // 97: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	71,  // 98: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	83,  // 99: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	87,  // 100: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	91,  // 101: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	87,  // 102: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	94,  // 103: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	116, // 104: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	117, // 105: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	105, // 106: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	106, // 107: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	107, // 108: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	111, // 109: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	109, // 110: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	110, // 111: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	113, // 112: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	9,   // 113: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	93,  // 114: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	97,  // 115: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	93,  // 116: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	95,  // 117: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	37,  // 118: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	99,  // 119: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	6,   // 120: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	10,  // 121: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	93,  // 122: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	98,  // 123: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	93,  // 124: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	96,  // 125: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	38,  // 126: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	100, // 127: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	8,   // 128: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	121, // [121:129] is the sub-list for method output_type
+	113, // [113:121] is the sub-list for method input_type
+	113, // [113:113] is the sub-list for extension type_name
+	113, // [113:113] is the sub-list for extension extendee
+	0,   // [0:113] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -9135,7 +10049,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[62].OneofWrappers = []any{
+	file_agent_proto_msgTypes[64].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -9159,7 +10073,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   97,
+			NumMessages:   112,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

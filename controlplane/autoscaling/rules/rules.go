@@ -3,8 +3,7 @@
 package rules
 
 import (
-	"cmp"
-	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -17,6 +16,8 @@ type Group struct {
 	Members []Member
 	// Zones are those in which it may launch.
 	Zones []string
+	// Alarmed is the name of an alarm of its refresh that fires.
+	Alarmed string
 }
 
 // Member is an instance of a group.
@@ -31,6 +32,12 @@ type Member struct {
 	Ended bool
 	// Impaired is since when its host says that something is wrong with it; zero is never.
 	Impaired time.Time
+	// Lost says that its host is down, so that nobody can confirm its end.
+	Lost bool
+	// Spot instances are AtRisk when an interruption is near.
+	Spot, AtRisk bool
+	// What load balancers say: it has not passed a check yet, it fails them, or it finishes its requests.
+	Unchecked, Failing, Draining bool
 }
 
 // Kind is what a step does.
@@ -38,34 +45,32 @@ type Kind string
 
 // The steps.
 const (
-	Launch    Kind = "launch"    // Count instances in Zone
-	Serve     Kind = "serve"     // the instance is in service
-	Condemn   Kind = "condemn"   // the instance is unhealthy, for Why
-	Terminate Kind = "terminate" // the instance, for Why
-	End       Kind = "end"       // what Terminate began goes on: the instance is ended
-	Forget    Kind = "forget"    // the instance is gone
-	Recover   Kind = "recover"   // launches in Zone last again
-	Remove    Kind = "remove"    // the group itself, which has no instance left
+	Launch     Kind = "launch"      // Count instances in Zone, which begin in the state To
+	Wake       Kind = "wake"        // the instance leaves the warm pool for the group
+	Move       Kind = "move"        // the instance comes into the state To
+	Expire     Kind = "expire"      // the hook Name has waited long enough for the instance
+	Condemn    Kind = "condemn"     // the instance is unhealthy, for Why
+	Terminate  Kind = "terminate"   // the instance, for Why
+	End        Kind = "end"         // what Terminate began goes on: the instance is ended
+	Forget     Kind = "forget"      // the instance is gone, or detached
+	Recover    Kind = "recover"     // launches in Zone last again
+	Cool       Kind = "cool"        // the cooldown begins
+	Schedule   Kind = "schedule"    // the action Name is due
+	Progress   Kind = "progress"    // the refresh is now Refresh
+	RemovePool Kind = "remove pool" // which has no instance left
+	Remove     Kind = "remove"      // the group itself, likewise
 )
 
 // Step is one thing to do.
 type Step struct {
-	Do       Kind
-	Instance string
-	Zone     string
-	Count    int
-	Why      string
-}
-
-// String describes a step.
-func (s Step) String() string {
-	switch {
-	case s.Do == Launch:
-		return fmt.Sprintf("launch %d in %s", s.Count, s.Zone)
-	case s.Zone != "":
-		return string(s.Do) + " " + s.Zone
-	}
-	return string(s.Do) + " " + s.Instance
+	Do        Kind
+	Instance  string
+	To        model.LifecycleState
+	Zone      string
+	Count     int
+	Spot      bool
+	Name, Why string
+	Refresh   *model.Refresh
 }
 
 const (
@@ -76,145 +81,92 @@ const (
 )
 
 // Next returns what a group does now, and when it is to be looked at again without a change; zero is never.
+// It stops at the first stage that has steps, so each stage can count on those before it being done.
 func Next(g *Group, now time.Time) (steps []Step, again time.Time) {
-	p := &pass{Group: g, now: now}
-	for i := range g.Members {
-		p.member(&g.Members[i])
-	}
+	p := &pass{Group: g, now: now, target: int(g.Desired), most: int(g.Max), zones: map[string]int{}}
+	stages := []func(){p.members, p.schedules, p.recovered, p.replace, p.shrink, p.grow, p.rebalance, p.pool, p.cool}
 	if g.Deleting {
-		if len(g.Members) == 0 {
-			p.do(Step{Do: Remove})
-		}
-		for _, m := range g.Members {
-			if m.State != model.MemberTerminating {
-				p.do(Step{Do: Terminate, Instance: m.ID, Why: "a user request force deleting the AutoScalingGroup"})
-			}
-		}
-		return p.steps, p.again
+		stages = []func(){p.members, p.remove}
 	}
-	p.recovered()
-	p.resize()
+	for _, stage := range stages {
+		if stage(); len(p.steps) > 0 {
+			break
+		}
+	}
 	return p.steps, p.again
 }
 
-// pass is one look at a group.
+// pass is one look at a group. Sizes are in units of capacity.
 type pass struct {
 	*Group
 	now   time.Time
 	steps []Step
 	again time.Time
-	left  []*Member // those that count for the capacity, after the steps
-	alive int       // instances that are not terminated
+	left  []*Member      // those that count for the capacity
+	warm  []*Member      // those of the pool that stay
+	zones map[string]int // the size of left in each
+	alive int            // left, and those that are still being terminated
+	// target and most are the desired and the maximum size, which are larger while instances are replaced.
+	target, most int
 }
 
 func (p *pass) do(s Step) { p.steps = append(p.steps, s) }
 
-// at asks for another look.
-func (p *pass) at(t time.Time) {
+func (p *pass) move(m *Member, to model.LifecycleState) { p.do(Step{Do: Move, Instance: m.ID, To: to}) }
+
+func (p *pass) terminate(m *Member, why string) { p.do(Step{Do: Terminate, Instance: m.ID, Why: why}) }
+
+// due reports whether a time has come, and else asks for another look then.
+func (p *pass) due(t time.Time) bool {
+	if !p.now.Before(t) {
+		return true
+	}
 	if p.again.IsZero() || t.Before(p.again) {
 		p.again = t
 	}
+	return false
 }
 
-// member looks at one instance: how far it is, and how it is.
-func (p *pass) member(m *Member) {
-	if m.EC2 != model.StateTerminated {
-		p.alive++
+// After returns the time some seconds after another.
+func After(t time.Time, seconds int64) time.Time {
+	return t.Add(time.Duration(min(seconds, math.MaxInt32)) * time.Second)
+}
+
+func size(of []*Member) (units int) {
+	for _, m := range of {
+		units += m.Units()
 	}
-	if m.State == model.MemberTerminating {
-		switch m.EC2 {
-		case model.StateTerminated:
-			p.do(Step{Do: Forget, Instance: m.ID})
-		case model.StateShuttingDown:
-		default:
-			p.do(Step{Do: End, Instance: m.ID})
+	return units
+}
+
+func (p *pass) remove() {
+	if len(p.Members) == 0 {
+		p.do(Step{Do: Remove})
+	}
+	for i := range p.Members {
+		if m := &p.Members[i]; !m.State.Ending() && m.State != model.MemberDetaching {
+			p.terminate(m, "a user request force deleting the AutoScalingGroup")
 		}
+	}
+}
+
+// schedules does the earliest action that is due.
+func (p *pass) schedules() {
+	if len(p.Schedules) == 0 {
 		return
 	}
-	if why := p.sick(m); why != "" {
-		if m.Unhealthy == "" {
-			p.do(Step{Do: Condemn, Instance: m.ID, Why: why})
-		}
-		p.do(Step{Do: Terminate, Instance: m.ID, Why: cmp.Or(m.Unhealthy, why)})
-		return
-	}
-	if m.State == model.MemberPending && m.EC2 == model.StateRunning {
-		p.do(Step{Do: Serve, Instance: m.ID})
-	}
-	p.left = append(p.left, m)
-}
-
-// sick says why an instance is to be replaced, or nothing.
-func (p *pass) sick(m *Member) string {
-	if m.Unhealthy != "" {
-		return m.Unhealthy
-	}
-	switch m.EC2 {
-	case model.StateRunning, model.StatePending:
-	default:
-		return "an EC2 health check indicating it has been terminated or stopped"
-	}
-	if !m.Impaired.IsZero() {
-		if due := m.Impaired.Add(patience); p.now.Before(due) {
-			p.at(due)
-		} else {
-			return "EC2 instance status checks failure"
-		}
-	}
-	return ""
-}
-
-// resize launches what is missing and ends what is too much.
-func (p *pass) resize() {
-	for len(p.left) > int(p.Desired) {
-		m := p.surplus()
-		if m == nil {
-			return
-		}
-		p.left = slices.DeleteFunc(p.left, func(x *Member) bool { return x == m })
-		p.do(Step{Do: Terminate, Instance: m.ID, Why: difference})
-	}
-	room := int(p.Max) - p.alive
-	missing := min(int(p.Desired)-len(p.left), room)
-	count := map[string]int{}
-	for ; missing > 0; missing-- {
-		zone := p.emptiest(count)
-		if zone == "" {
-			break
-		}
-		count[zone]++
-	}
-	for _, zone := range p.Group.Zones {
-		if n := count[zone]; n > 0 {
-			p.do(Step{Do: Launch, Zone: zone, Count: min(n, AtOnce)})
-		}
+	if first := slices.MinFunc(p.Schedules, func(a, b model.ScheduledAction) int { return a.Next.Compare(b.Next) }); p.due(first.Next) {
+		p.do(Step{Do: Schedule, Name: first.Name})
 	}
 }
 
-const difference = "a difference between desired and actual capacity"
-
-// emptiest returns the zone with the fewest instances, more being those that are to come, among those where launches may be
-// tried.
-func (p *pass) emptiest(more map[string]int) string {
-	best, fewest := "", 0
-	for _, zone := range p.Group.Zones {
-		if s := Failing(p.ScalingGroup, zone); s != nil && p.now.Before(s.Until) {
-			p.at(s.Until)
-			continue
-		}
-		if n := p.in(zone) + more[zone]; best == "" || n < fewest {
-			best, fewest = zone, n
-		}
-	}
-	return best
+// steady reports whether no instance is on its way into service or out of it.
+func (p *pass) steady() bool {
+	return p.alive == size(among(p.left, func(m *Member) bool { return m.State == model.MemberInService }))
 }
 
-// in counts the instances in a zone.
-func (p *pass) in(zone string) (n int) {
-	for _, m := range p.left {
-		if m.Zone == zone {
-			n++
-		}
+func (p *pass) cool() {
+	if p.Cooling > 0 && p.steady() {
+		p.do(Step{Do: Cool})
 	}
-	return n
 }

@@ -54,8 +54,7 @@ func (p *pass) recovered() {
 			if !s.Died || m.Zone != s.Zone || m.State != model.MemberInService || m.Joined.Before(s.Last) {
 				continue
 			}
-			if due := m.Joined.Add(settled); p.now.Before(due) {
-				p.at(due)
+			if !p.due(m.Joined.Add(settled)) {
 				continue
 			}
 			p.do(Step{Do: Recover, Zone: s.Zone})

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -31,8 +32,8 @@ func init() {
 	}
 }
 
-// IsPolicy reports whether there is a termination policy of a name.
-func IsPolicy(name string) bool { return policies[name] != nil }
+// TerminationPolicies returns the names of all.
+func TerminationPolicies() []string { return slices.Sorted(maps.Keys(policies)) }
 
 // by keeps those with the lowest value.
 func by(value func(*Member, time.Time) int64) policy {
@@ -83,15 +84,22 @@ func among(of []*Member, holds func(*Member) bool) (out []*Member) {
 	return out
 }
 
-// surplus returns the instance that goes when there are too many, or nil if none may go yet. The zones are balanced first,
-// then the termination policies choose.
+// surplus returns the instance that goes when there are too many, or nil if none may go yet. A mixed group chooses the market
+// first; then the zones are balanced, then the termination policies choose.
 func (p *pass) surplus() *Member {
-	of := among(p.left, func(m *Member) bool { return !m.Protected })
+	over := size(p.left) - p.target
+	of := among(p.left, func(m *Member) bool { return !m.Protected && m.Units() <= over })
+	if p.Launching().Mixed.Request != "" {
+		spot := p.onDemandOver() <= 0
+		if some := among(of, func(m *Member) bool { return m.Spot == spot }); some != nil {
+			of = some
+		}
+	}
 	most := 0
 	for _, m := range of {
-		most = max(most, p.in(m.Zone))
+		most = max(most, p.zones[m.Zone])
 	}
-	of = among(of, func(m *Member) bool { return p.in(m.Zone) == most })
+	of = among(of, func(m *Member) bool { return p.zones[m.Zone] == most })
 	for _, name := range p.TerminationPolicy {
 		if choose := policies[name]; choose != nil {
 			of = choose(p.ScalingGroup, of, p.now)
@@ -103,13 +111,10 @@ func (p *pass) surplus() *Member {
 	m := slices.MinFunc(of, func(a, b *Member) int {
 		return cmp.Or(a.Launched.Compare(b.Launched), cmp.Compare(a.ID, b.ID))
 	})
-	serving := 0
-	for _, x := range p.left {
-		if x.State == model.MemberInService {
-			serving++
-		}
+	arrived := func(m *Member) bool {
+		return m.serves() || m.State == model.MemberInService && !m.Unchecked && p.due(After(m.Since, p.Grace))
 	}
-	if m.State == model.MemberInService && serving <= int(p.Desired) {
+	if arrived(m) && size(among(p.left, arrived))-m.Units() < int(p.Desired) {
 		return nil // the others are still on their way
 	}
 	return m

@@ -566,6 +566,40 @@ func (v *CancelImportTaskRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CancelSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SpotInstanceRequestId":
+			v.SpotInstanceRequestIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SpotInstanceRequestIds = append(v.SpotInstanceRequestIds, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.SpotInstanceRequestIds) > 0, n, "SpotInstanceRequestId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CapacityReservationOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "UsageStrategy":
+			v.UsageStrategy = d.Enum(k, valuesFleetCapacityReservationUsageStrategy)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -862,6 +896,64 @@ func (v *CreateEgressOnlyInternetGatewayRequest) DecodeQuery(d *query.Decoder, n
 		}
 	}
 	d.Require(v.VpcId != nil, n, "VpcId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "SpotOptions":
+			if e := new(SpotOptionsRequest); d.Given(e, k) {
+				v.SpotOptions = e
+			}
+		case "OnDemandOptions":
+			if e := new(OnDemandOptionsRequest); d.Given(e, k) {
+				v.OnDemandOptions = e
+			}
+		case "ExcessCapacityTerminationPolicy":
+			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
+		case "LaunchTemplateConfigs":
+			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(FleetLaunchTemplateConfigRequest)
+				e.DecodeQuery(d, k)
+				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
+			}
+			d.Count(k, len(v.LaunchTemplateConfigs), 0, 50)
+		case "TargetCapacitySpecification":
+			if e := new(TargetCapacitySpecificationRequest); d.Given(e, k) {
+				v.TargetCapacitySpecification = e
+			}
+		case "TerminateInstancesWithExpiration":
+			v.TerminateInstancesWithExpiration = d.Bool(k)
+		case "Type":
+			v.Type = d.Enum(k, valuesFleetType)
+		case "ValidFrom":
+			v.ValidFrom = d.Time(k)
+		case "ValidUntil":
+			v.ValidUntil = d.Time(k)
+		case "ReplaceUnhealthyInstances":
+			v.ReplaceUnhealthyInstances = d.Bool(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "Context":
+			v.Context = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.LaunchTemplateConfigs) > 0, n, "LaunchTemplateConfigs")
+	d.Require(v.TargetCapacitySpecification != nil, n, "TargetCapacitySpecification")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1909,6 +2001,30 @@ func (v *DeleteEgressOnlyInternetGatewayRequest) DecodeQuery(d *query.Decoder, n
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteFleetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "FleetId":
+			v.FleetIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.FleetIds = append(v.FleetIds, *e)
+				}
+			}
+		case "TerminateInstances":
+			v.TerminateInstances = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.FleetIds) > 0, n, "FleetId")
+	d.Require(v.TerminateInstances != nil, n, "TerminateInstances")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2661,6 +2777,64 @@ func (v *DescribeFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *q
 			v.NextToken = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeFleetInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "FleetId":
+			v.FleetId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.FleetId != nil, n, "FleetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeFleetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "FleetId":
+			v.FleetIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.FleetIds = append(v.FleetIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3869,6 +4043,81 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SpotInstanceRequestId":
+			v.SpotInstanceRequestIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SpotInstanceRequestIds = append(v.SpotInstanceRequestIds, *e)
+				}
+			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "InstanceType":
+			v.InstanceTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.InstanceTypes = append(v.InstanceTypes, *e)
+				}
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "ProductDescription":
+			v.ProductDescriptions = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ProductDescriptions = append(v.ProductDescriptions, *e)
+				}
+			}
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeStaleSecurityGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -4854,6 +5103,109 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FleetLaunchTemplateConfigRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplateSpecification":
+			if e := new(FleetLaunchTemplateSpecificationRequest); d.Given(e, k) {
+				v.LaunchTemplateSpecification = e
+			}
+		case "Overrides":
+			v.Overrides = []*FleetLaunchTemplateOverridesRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(FleetLaunchTemplateOverridesRequest)
+				e.DecodeQuery(d, k)
+				v.Overrides = append(v.Overrides, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FleetLaunchTemplateOverridesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "MaxPrice":
+			v.MaxPrice = d.String(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "WeightedCapacity":
+			v.WeightedCapacity = d.Float(k)
+		case "Priority":
+			v.Priority = d.Float(k)
+		case "Placement":
+			if e := new(Placement); d.Given(e, k) {
+				v.Placement = e
+			}
+		case "InstanceRequirements":
+			if e := new(InstanceRequirementsRequest); d.Given(e, k) {
+				v.InstanceRequirements = e
+			}
+		case "ImageId":
+			v.ImageId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FleetLaunchTemplateSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplateId":
+			v.LaunchTemplateId = d.String(k)
+		case "LaunchTemplateName":
+			v.LaunchTemplateName = d.String(k)
+			d.Length(k, v.LaunchTemplateName, 3, 128)
+		case "Version":
+			v.Version = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FleetSpotCapacityRebalanceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ReplacementStrategy":
+			v.ReplacementStrategy = d.Enum(k, valuesFleetReplacementStrategy)
+		case "TerminationDelay":
+			v.TerminationDelay = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FleetSpotMaintenanceStrategiesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CapacityRebalance":
+			if e := new(FleetSpotCapacityRebalanceRequest); d.Given(e, k) {
+				v.CapacityRebalance = e
 			}
 		default:
 			d.Unknown(k)
@@ -6504,6 +6856,38 @@ func (v *ModifyEbsDefaultKmsKeyIdRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ModifyFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ExcessCapacityTerminationPolicy":
+			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
+		case "LaunchTemplateConfig":
+			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(FleetLaunchTemplateConfigRequest)
+				e.DecodeQuery(d, k)
+				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
+			}
+			d.Count(k, len(v.LaunchTemplateConfigs), 0, 50)
+		case "FleetId":
+			v.FleetId = d.String(k)
+		case "TargetCapacitySpecification":
+			if e := new(TargetCapacitySpecificationRequest); d.Given(e, k) {
+				v.TargetCapacitySpecification = e
+			}
+		case "Context":
+			v.Context = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.FleetId != nil, n, "FleetId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ModifyHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7275,6 +7659,31 @@ func (v *NewDhcpConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *OnDemandOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AllocationStrategy":
+			v.AllocationStrategy = d.Enum(k, valuesFleetOnDemandAllocationStrategy)
+		case "CapacityReservationOptions":
+			if e := new(CapacityReservationOptionsRequest); d.Given(e, k) {
+				v.CapacityReservationOptions = e
+			}
+		case "SingleInstanceType":
+			v.SingleInstanceType = d.Bool(k)
+		case "SingleAvailabilityZone":
+			v.SingleAvailabilityZone = d.Bool(k)
+		case "MinTargetCapacity":
+			v.MinTargetCapacity = d.Int(k, 32)
+		case "MaxTotalPrice":
+			v.MaxTotalPrice = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PathRequestFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7880,6 +8289,119 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *RequestSpotInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AvailabilityZoneGroup":
+			v.AvailabilityZoneGroup = d.String(k)
+		case "BlockDurationMinutes":
+			v.BlockDurationMinutes = d.Int(k, 32)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceCount":
+			v.InstanceCount = d.Int(k, 32)
+		case "LaunchGroup":
+			v.LaunchGroup = d.String(k)
+		case "LaunchSpecification":
+			if e := new(RequestSpotLaunchSpecification); d.Given(e, k) {
+				v.LaunchSpecification = e
+			}
+		case "SpotPrice":
+			v.SpotPrice = d.String(k)
+		case "Type":
+			v.Type = d.Enum(k, valuesSpotInstanceType)
+		case "ValidFrom":
+			v.ValidFrom = d.Time(k)
+		case "ValidUntil":
+			v.ValidUntil = d.Time(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "InstanceInterruptionBehavior":
+			v.InstanceInterruptionBehavior = d.Enum(k, valuesInstanceInterruptionBehavior)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RequestSpotLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SecurityGroupId":
+			v.SecurityGroupIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
+				}
+			}
+		case "SecurityGroup":
+			v.SecurityGroups = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroups = append(v.SecurityGroups, *e)
+				}
+			}
+		case "AddressingType":
+			v.AddressingType = d.String(k)
+		case "BlockDeviceMapping":
+			v.BlockDeviceMappings = []*BlockDeviceMapping{}
+			for _, k := range d.Items(k, "") {
+				e := new(BlockDeviceMapping)
+				e.DecodeQuery(d, k)
+				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
+			}
+		case "EbsOptimized":
+			v.EbsOptimized = d.Bool(k)
+		case "IamInstanceProfile":
+			if e := new(IamInstanceProfileSpecification); d.Given(e, k) {
+				v.IamInstanceProfile = e
+			}
+		case "ImageId":
+			v.ImageId = d.String(k)
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "KernelId":
+			v.KernelId = d.String(k)
+		case "KeyName":
+			v.KeyName = d.String(k)
+		case "Monitoring":
+			if e := new(RunInstancesMonitoringEnabled); d.Given(e, k) {
+				v.Monitoring = e
+			}
+		case "NetworkInterface":
+			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(InstanceNetworkInterfaceSpecification)
+				e.DecodeQuery(d, k)
+				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
+			}
+		case "Placement":
+			if e := new(SpotPlacement); d.Given(e, k) {
+				v.Placement = e
+			}
+		case "RamdiskId":
+			v.RamdiskId = d.String(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "UserData":
+			v.UserData = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ResetAddressAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -8425,6 +8947,52 @@ func (v *SpotMarketOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *SpotOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AllocationStrategy":
+			v.AllocationStrategy = d.Enum(k, valuesSpotAllocationStrategy)
+		case "MaintenanceStrategies":
+			if e := new(FleetSpotMaintenanceStrategiesRequest); d.Given(e, k) {
+				v.MaintenanceStrategies = e
+			}
+		case "InstanceInterruptionBehavior":
+			v.InstanceInterruptionBehavior = d.Enum(k, valuesSpotInstanceInterruptionBehavior)
+		case "InstancePoolsToUseCount":
+			v.InstancePoolsToUseCount = d.Int(k, 32)
+		case "SingleInstanceType":
+			v.SingleInstanceType = d.Bool(k)
+		case "SingleAvailabilityZone":
+			v.SingleAvailabilityZone = d.Bool(k)
+		case "MinTargetCapacity":
+			v.MinTargetCapacity = d.Int(k, 32)
+		case "MaxTotalPrice":
+			v.MaxTotalPrice = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotPlacement) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "GroupName":
+			v.GroupName = d.String(k)
+		case "Tenancy":
+			v.Tenancy = d.Enum(k, valuesTenancy)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *StartInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -8545,6 +9113,28 @@ func (v *TagSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TargetCapacitySpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TotalTargetCapacity":
+			v.TotalTargetCapacity = d.Int(k, 32)
+		case "OnDemandTargetCapacity":
+			v.OnDemandTargetCapacity = d.Int(k, 32)
+		case "SpotTargetCapacity":
+			v.SpotTargetCapacity = d.Int(k, 32)
+		case "DefaultTargetCapacityType":
+			v.DefaultTargetCapacityType = d.Enum(k, valuesDefaultTargetCapacityType)
+		case "TargetCapacityUnitType":
+			v.TargetCapacityUnitType = d.Enum(k, valuesTargetCapacityUnitType)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TotalTargetCapacity != nil, n, "TotalTargetCapacity")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -8805,6 +9395,8 @@ var valuesDefaultInstanceMetadataEndpointState = []string{"disabled", "enabled",
 
 var valuesDefaultInstanceMetadataTagsState = []string{"disabled", "enabled", "no-preference"}
 
+var valuesDefaultTargetCapacityType = []string{"spot", "on-demand", "capacity-block"}
+
 var valuesDestinationFileFormat = []string{"plain-text", "parquet"}
 
 var valuesDiskImageFormat = []string{"VMDK", "RAW", "VHD"}
@@ -8812,6 +9404,16 @@ var valuesDiskImageFormat = []string{"VMDK", "RAW", "VHD"}
 var valuesDomainType = []string{"vpc", "standard"}
 
 var valuesEndDateType = []string{"unlimited", "limited"}
+
+var valuesFleetCapacityReservationUsageStrategy = []string{"use-capacity-reservations-first"}
+
+var valuesFleetExcessCapacityTerminationPolicy = []string{"no-termination", "termination"}
+
+var valuesFleetOnDemandAllocationStrategy = []string{"lowest-price", "prioritized"}
+
+var valuesFleetReplacementStrategy = []string{"launch", "launch-before-terminate"}
+
+var valuesFleetType = []string{"request", "maintain", "instant"}
 
 var valuesFlowLogsResourceType = []string{"VPC", "Subnet", "NetworkInterface", "TransitGateway", "TransitGatewayAttachment"}
 
@@ -8895,11 +9497,17 @@ var valuesSnapshotAttributeName = []string{"productCodes", "createVolumePermissi
 
 var valuesSnapshotBlockPublicAccessState = []string{"block-all-sharing", "block-new-sharing", "unblocked"}
 
+var valuesSpotAllocationStrategy = []string{"lowest-price", "diversified", "capacity-optimized", "capacity-optimized-prioritized", "price-capacity-optimized"}
+
+var valuesSpotInstanceInterruptionBehavior = []string{"hibernate", "stop", "terminate"}
+
 var valuesSpotInstanceType = []string{"one-time", "persistent"}
 
 var valuesSpreadLevel = []string{"host", "rack"}
 
 var valuesSubnetCidrReservationType = []string{"prefix", "explicit"}
+
+var valuesTargetCapacityUnitType = []string{"vcpu", "memory-mib", "units"}
 
 var valuesTargetStorageTier = []string{"archive"}
 
@@ -9044,6 +9652,14 @@ func (v *CancelImportTaskRequest) AsksDryRun() (asked, has bool) {
 func (v *CancelImportTaskRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CancelSpotInstanceRequestsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CancelSpotInstanceRequestsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CopyImageRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
 // Token returns the client token, and whether the action has such a parameter.
@@ -9100,6 +9716,14 @@ func (v *CreateEgressOnlyInternetGatewayRequest) AsksDryRun() (asked, has bool) 
 func (v *CreateEgressOnlyInternetGatewayRequest) Token() (token *string, has bool) {
 	return v.ClientToken, true
 }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateFleetRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CreateFleetRequest) Token() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateFlowLogsRequest) AsksDryRun() (asked, has bool) {
@@ -9330,6 +9954,14 @@ func (v *DeleteEgressOnlyInternetGatewayRequest) AsksDryRun() (asked, has bool) 
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DeleteEgressOnlyInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteFleetsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteFleetsRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteFlowLogsRequest) AsksDryRun() (asked, has bool) {
@@ -9608,6 +10240,22 @@ func (v *DescribeFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DescribeFastSnapshotRestoresRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeFleetInstancesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeFleetInstancesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeFleetsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeFleetsRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFlowLogsRequest) AsksDryRun() (asked, has bool) {
@@ -9918,6 +10566,22 @@ func (v *DescribeSnapshotsRequest) AsksDryRun() (asked, has bool) {
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DescribeSnapshotsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSpotInstanceRequestsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotInstanceRequestsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSpotPriceHistoryRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotPriceHistoryRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeStaleSecurityGroupsRequest) AsksDryRun() (asked, has bool) {
@@ -10432,6 +11096,14 @@ func (v *ModifyEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
 func (v *ModifyEbsDefaultKmsKeyIdRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyFleetRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ModifyFleetRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
@@ -10704,6 +11376,14 @@ func (v *ReplaceRouteTableAssociationRequest) AsksDryRun() (asked, has bool) {
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *ReplaceRouteTableAssociationRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RequestSpotInstancesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *RequestSpotInstancesRequest) Token() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetAddressAttributeRequest) AsksDryRun() (asked, has bool) {

@@ -65,6 +65,18 @@ func (v *AccountAttributeValue) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ActiveInstance) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<spotInstanceRequestId>", v.SpotInstanceRequestId)
+	b = xmlenc.String(b, "<instanceHealth>", v.InstanceHealth)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AdditionalDetail) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -622,6 +634,33 @@ func (v *CancelImportTaskResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CancelSpotInstanceRequestsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.CancelledSpotInstanceRequests != nil {
+		b = append(b, "<spotInstanceRequestSet>"...)
+		for _, e := range v.CancelledSpotInstanceRequests {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</spotInstanceRequestSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CancelledSpotInstanceRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<spotInstanceRequestId>", v.SpotInstanceRequestId)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CapacityAllocation) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -680,6 +719,15 @@ func (v *CapacityReservation) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CapacityReservationOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<usageStrategy>", v.UsageStrategy)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CapacityReservationSpecificationResponse) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -731,6 +779,17 @@ func (v *ConnectionTrackingSpecification) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<tcpEstablishedTimeout>", v.TcpEstablishedTimeout)
 	b = xmlenc.Int(b, "<udpTimeout>", v.UdpTimeout)
 	b = xmlenc.Int(b, "<udpStreamTimeout>", v.UdpStreamTimeout)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ConnectionTrackingSpecificationRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<TcpEstablishedTimeout>", v.TcpEstablishedTimeout)
+	b = xmlenc.Int(b, "<UdpStreamTimeout>", v.UdpStreamTimeout)
+	b = xmlenc.Int(b, "<UdpTimeout>", v.UdpTimeout)
 	return b
 }
 
@@ -845,6 +904,72 @@ func (v *CreateEgressOnlyInternetGatewayResult) AppendXML(b []byte) []byte {
 		b = append(b, "<egressOnlyInternetGateway>"...)
 		b = v.EgressOnlyInternetGateway.AppendXML(b)
 		b = append(b, "</egressOnlyInternetGateway>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateFleetError) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateAndOverrides != nil {
+		b = append(b, "<launchTemplateAndOverrides>"...)
+		b = v.LaunchTemplateAndOverrides.AppendXML(b)
+		b = append(b, "</launchTemplateAndOverrides>"...)
+	}
+	b = xmlenc.String(b, "<lifecycle>", v.Lifecycle)
+	b = xmlenc.String(b, "<errorCode>", v.ErrorCode)
+	b = xmlenc.String(b, "<errorMessage>", v.ErrorMessage)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateFleetInstance) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateAndOverrides != nil {
+		b = append(b, "<launchTemplateAndOverrides>"...)
+		b = v.LaunchTemplateAndOverrides.AppendXML(b)
+		b = append(b, "</launchTemplateAndOverrides>"...)
+	}
+	b = xmlenc.String(b, "<lifecycle>", v.Lifecycle)
+	if v.InstanceIds != nil {
+		b = append(b, "<instanceIds>"...)
+		for _, e := range v.InstanceIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</instanceIds>"...)
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<platform>", v.Platform)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateFleetResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<fleetId>", v.FleetId)
+	if v.Errors != nil {
+		b = append(b, "<errorSet>"...)
+		for _, e := range v.Errors {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</errorSet>"...)
+	}
+	if v.Instances != nil {
+		b = append(b, "<fleetInstanceSet>"...)
+		for _, e := range v.Instances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</fleetInstanceSet>"...)
 	}
 	return b
 }
@@ -1185,6 +1310,67 @@ func (v *DeleteEgressOnlyInternetGatewayResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Bool(b, "<returnCode>", v.ReturnCode)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteFleetError) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteFleetErrorItem) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Error != nil {
+		b = append(b, "<error>"...)
+		b = v.Error.AppendXML(b)
+		b = append(b, "</error>"...)
+	}
+	b = xmlenc.String(b, "<fleetId>", v.FleetId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteFleetSuccessItem) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<currentFleetState>", v.CurrentFleetState)
+	b = xmlenc.String(b, "<previousFleetState>", v.PreviousFleetState)
+	b = xmlenc.String(b, "<fleetId>", v.FleetId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteFleetsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SuccessfulFleetDeletions != nil {
+		b = append(b, "<successfulFleetDeletionSet>"...)
+		for _, e := range v.SuccessfulFleetDeletions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</successfulFleetDeletionSet>"...)
+	}
+	if v.UnsuccessfulFleetDeletions != nil {
+		b = append(b, "<unsuccessfulFleetDeletionSet>"...)
+		for _, e := range v.UnsuccessfulFleetDeletions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsuccessfulFleetDeletionSet>"...)
+	}
 	return b
 }
 
@@ -1611,6 +1797,82 @@ func (v *DescribeFastSnapshotRestoresResult) AppendXML(b []byte) []byte {
 		b = append(b, "</fastSnapshotRestoreSet>"...)
 	}
 	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFleetError) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateAndOverrides != nil {
+		b = append(b, "<launchTemplateAndOverrides>"...)
+		b = v.LaunchTemplateAndOverrides.AppendXML(b)
+		b = append(b, "</launchTemplateAndOverrides>"...)
+	}
+	b = xmlenc.String(b, "<lifecycle>", v.Lifecycle)
+	b = xmlenc.String(b, "<errorCode>", v.ErrorCode)
+	b = xmlenc.String(b, "<errorMessage>", v.ErrorMessage)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFleetInstancesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ActiveInstances != nil {
+		b = append(b, "<activeInstanceSet>"...)
+		for _, e := range v.ActiveInstances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</activeInstanceSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	b = xmlenc.String(b, "<fleetId>", v.FleetId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFleetsInstances) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateAndOverrides != nil {
+		b = append(b, "<launchTemplateAndOverrides>"...)
+		b = v.LaunchTemplateAndOverrides.AppendXML(b)
+		b = append(b, "</launchTemplateAndOverrides>"...)
+	}
+	b = xmlenc.String(b, "<lifecycle>", v.Lifecycle)
+	if v.InstanceIds != nil {
+		b = append(b, "<instanceIds>"...)
+		for _, e := range v.InstanceIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</instanceIds>"...)
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<platform>", v.Platform)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeFleetsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	if v.Fleets != nil {
+		b = append(b, "<fleetSet>"...)
+		for _, e := range v.Fleets {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</fleetSet>"...)
+	}
 	return b
 }
 
@@ -2284,6 +2546,42 @@ func (v *DescribeSnapshotsResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeSpotInstanceRequestsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SpotInstanceRequests != nil {
+		b = append(b, "<spotInstanceRequestSet>"...)
+		for _, e := range v.SpotInstanceRequests {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</spotInstanceRequestSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeSpotPriceHistoryResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	if v.SpotPriceHistory != nil {
+		b = append(b, "<spotPriceHistorySet>"...)
+		for _, e := range v.SpotPriceHistory {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</spotPriceHistorySet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeStaleSecurityGroupsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2923,6 +3221,29 @@ func (v *ElasticInferenceAcceleratorAssociation) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *EnaSrdSpecificationRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<EnaSrdEnabled>", v.EnaSrdEnabled)
+	if v.EnaSrdUdpSpecification != nil {
+		b = append(b, "<EnaSrdUdpSpecification>"...)
+		b = v.EnaSrdUdpSpecification.AppendXML(b)
+		b = append(b, "</EnaSrdUdpSpecification>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EnaSrdUdpSpecificationRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<EnaSrdUdpEnabled>", v.EnaSrdUdpEnabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *EnableAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -3544,6 +3865,160 @@ func (v *FirewallStatelessRule) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *FleetData) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<activityStatus>", v.ActivityStatus)
+	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	b = xmlenc.String(b, "<fleetId>", v.FleetId)
+	b = xmlenc.String(b, "<fleetState>", v.FleetState)
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	b = xmlenc.String(b, "<excessCapacityTerminationPolicy>", v.ExcessCapacityTerminationPolicy)
+	b = xmlenc.Float(b, "<fulfilledCapacity>", v.FulfilledCapacity)
+	b = xmlenc.Float(b, "<fulfilledOnDemandCapacity>", v.FulfilledOnDemandCapacity)
+	if v.LaunchTemplateConfigs != nil {
+		b = append(b, "<launchTemplateConfigs>"...)
+		for _, e := range v.LaunchTemplateConfigs {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</launchTemplateConfigs>"...)
+	}
+	if v.TargetCapacitySpecification != nil {
+		b = append(b, "<targetCapacitySpecification>"...)
+		b = v.TargetCapacitySpecification.AppendXML(b)
+		b = append(b, "</targetCapacitySpecification>"...)
+	}
+	b = xmlenc.Bool(b, "<terminateInstancesWithExpiration>", v.TerminateInstancesWithExpiration)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.Time(b, "<validFrom>", v.ValidFrom)
+	b = xmlenc.Time(b, "<validUntil>", v.ValidUntil)
+	b = xmlenc.Bool(b, "<replaceUnhealthyInstances>", v.ReplaceUnhealthyInstances)
+	if v.SpotOptions != nil {
+		b = append(b, "<spotOptions>"...)
+		b = v.SpotOptions.AppendXML(b)
+		b = append(b, "</spotOptions>"...)
+	}
+	if v.OnDemandOptions != nil {
+		b = append(b, "<onDemandOptions>"...)
+		b = v.OnDemandOptions.AppendXML(b)
+		b = append(b, "</onDemandOptions>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	if v.Errors != nil {
+		b = append(b, "<errorSet>"...)
+		for _, e := range v.Errors {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</errorSet>"...)
+	}
+	if v.Instances != nil {
+		b = append(b, "<fleetInstanceSet>"...)
+		for _, e := range v.Instances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</fleetInstanceSet>"...)
+	}
+	b = xmlenc.String(b, "<context>", v.Context)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FleetLaunchTemplateConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateSpecification != nil {
+		b = append(b, "<launchTemplateSpecification>"...)
+		b = v.LaunchTemplateSpecification.AppendXML(b)
+		b = append(b, "</launchTemplateSpecification>"...)
+	}
+	if v.Overrides != nil {
+		b = append(b, "<overrides>"...)
+		for _, e := range v.Overrides {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</overrides>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FleetLaunchTemplateOverrides) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<maxPrice>", v.MaxPrice)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Float(b, "<weightedCapacity>", v.WeightedCapacity)
+	b = xmlenc.Float(b, "<priority>", v.Priority)
+	if v.Placement != nil {
+		b = append(b, "<placement>"...)
+		b = v.Placement.AppendXML(b)
+		b = append(b, "</placement>"...)
+	}
+	if v.InstanceRequirements != nil {
+		b = append(b, "<instanceRequirements>"...)
+		b = v.InstanceRequirements.AppendXML(b)
+		b = append(b, "</instanceRequirements>"...)
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FleetLaunchTemplateSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<launchTemplateId>", v.LaunchTemplateId)
+	b = xmlenc.String(b, "<launchTemplateName>", v.LaunchTemplateName)
+	b = xmlenc.String(b, "<version>", v.Version)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FleetSpotCapacityRebalance) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<replacementStrategy>", v.ReplacementStrategy)
+	b = xmlenc.Int(b, "<terminationDelay>", v.TerminationDelay)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FleetSpotMaintenanceStrategies) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.CapacityRebalance != nil {
+		b = append(b, "<capacityRebalance>"...)
+		b = v.CapacityRebalance.AppendXML(b)
+		b = append(b, "</capacityRebalance>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *FlowLog) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4020,6 +4495,16 @@ func (v *IamInstanceProfileAssociation) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<state>", v.State)
 	b = xmlenc.Time(b, "<timestamp>", v.Timestamp)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *IamInstanceProfileSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<arn>", v.Arn)
+	b = xmlenc.String(b, "<name>", v.Name)
 	return b
 }
 
@@ -4989,6 +5474,82 @@ func (v *InstanceNetworkInterfaceAttachment) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *InstanceNetworkInterfaceSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<associatePublicIpAddress>", v.AssociatePublicIpAddress)
+	b = xmlenc.Bool(b, "<deleteOnTermination>", v.DeleteOnTermination)
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.Int(b, "<deviceIndex>", v.DeviceIndex)
+	if v.Groups != nil {
+		b = append(b, "<SecurityGroupId>"...)
+		for _, e := range v.Groups {
+			b = xmlenc.Text(b, "<SecurityGroupId>", e)
+		}
+		b = append(b, "</SecurityGroupId>"...)
+	}
+	b = xmlenc.Int(b, "<ipv6AddressCount>", v.Ipv6AddressCount)
+	if v.Ipv6Addresses != nil {
+		b = append(b, "<ipv6AddressesSet>"...)
+		for _, e := range v.Ipv6Addresses {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ipv6AddressesSet>"...)
+	}
+	b = xmlenc.String(b, "<networkInterfaceId>", v.NetworkInterfaceId)
+	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
+	if v.PrivateIpAddresses != nil {
+		b = append(b, "<privateIpAddressesSet>"...)
+		for _, e := range v.PrivateIpAddresses {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</privateIpAddressesSet>"...)
+	}
+	b = xmlenc.Int(b, "<secondaryPrivateIpAddressCount>", v.SecondaryPrivateIpAddressCount)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.Bool(b, "<AssociateCarrierIpAddress>", v.AssociateCarrierIpAddress)
+	b = xmlenc.String(b, "<InterfaceType>", v.InterfaceType)
+	b = xmlenc.Int(b, "<NetworkCardIndex>", v.NetworkCardIndex)
+	if v.Ipv4Prefixes != nil {
+		b = append(b, "<Ipv4Prefix>"...)
+		for _, e := range v.Ipv4Prefixes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</Ipv4Prefix>"...)
+	}
+	b = xmlenc.Int(b, "<Ipv4PrefixCount>", v.Ipv4PrefixCount)
+	if v.Ipv6Prefixes != nil {
+		b = append(b, "<Ipv6Prefix>"...)
+		for _, e := range v.Ipv6Prefixes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</Ipv6Prefix>"...)
+	}
+	b = xmlenc.Int(b, "<Ipv6PrefixCount>", v.Ipv6PrefixCount)
+	b = xmlenc.Bool(b, "<PrimaryIpv6>", v.PrimaryIpv6)
+	if v.EnaSrdSpecification != nil {
+		b = append(b, "<EnaSrdSpecification>"...)
+		b = v.EnaSrdSpecification.AppendXML(b)
+		b = append(b, "</EnaSrdSpecification>"...)
+	}
+	if v.ConnectionTrackingSpecification != nil {
+		b = append(b, "<ConnectionTrackingSpecification>"...)
+		b = v.ConnectionTrackingSpecification.AppendXML(b)
+		b = append(b, "</ConnectionTrackingSpecification>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *InstancePrivateIpAddress) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -5516,6 +6077,15 @@ func (v *Ipv4PrefixSpecification) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *Ipv4PrefixSpecificationRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Ipv4Prefix>", v.Ipv4Prefix)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Ipv4PrefixSpecificationResponse) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -5539,6 +6109,15 @@ func (v *Ipv6PrefixSpecification) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<ipv6Prefix>", v.Ipv6Prefix)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Ipv6PrefixSpecificationRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Ipv6Prefix>", v.Ipv6Prefix)
 	return b
 }
 
@@ -5618,6 +6197,65 @@ func (v *LaunchPermission) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *LaunchSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<userData>", v.UserData)
+	if v.SecurityGroups != nil {
+		b = append(b, "<groupSet>"...)
+		for _, e := range v.SecurityGroups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groupSet>"...)
+	}
+	b = xmlenc.String(b, "<addressingType>", v.AddressingType)
+	if v.BlockDeviceMappings != nil {
+		b = append(b, "<blockDeviceMapping>"...)
+		for _, e := range v.BlockDeviceMappings {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</blockDeviceMapping>"...)
+	}
+	b = xmlenc.Bool(b, "<ebsOptimized>", v.EbsOptimized)
+	if v.IamInstanceProfile != nil {
+		b = append(b, "<iamInstanceProfile>"...)
+		b = v.IamInstanceProfile.AppendXML(b)
+		b = append(b, "</iamInstanceProfile>"...)
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<kernelId>", v.KernelId)
+	b = xmlenc.String(b, "<keyName>", v.KeyName)
+	if v.NetworkInterfaces != nil {
+		b = append(b, "<networkInterfaceSet>"...)
+		for _, e := range v.NetworkInterfaces {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</networkInterfaceSet>"...)
+	}
+	if v.Placement != nil {
+		b = append(b, "<placement>"...)
+		b = v.Placement.AppendXML(b)
+		b = append(b, "</placement>"...)
+	}
+	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	if v.Monitoring != nil {
+		b = append(b, "<monitoring>"...)
+		b = v.Monitoring.AppendXML(b)
+		b = append(b, "</monitoring>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *LaunchTemplate) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -5636,6 +6274,24 @@ func (v *LaunchTemplate) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *LaunchTemplateAndOverridesResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateSpecification != nil {
+		b = append(b, "<launchTemplateSpecification>"...)
+		b = v.LaunchTemplateSpecification.AppendXML(b)
+		b = append(b, "</launchTemplateSpecification>"...)
+	}
+	if v.Overrides != nil {
+		b = append(b, "<overrides>"...)
+		b = v.Overrides.AppendXML(b)
+		b = append(b, "</overrides>"...)
 	}
 	return b
 }
@@ -6190,6 +6846,15 @@ func (v *ModifyEbsDefaultKmsKeyIdResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyFleetResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
 	return b
 }
 
@@ -6960,6 +7625,24 @@ func (v *NitroTpmInfo) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *OnDemandOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allocationStrategy>", v.AllocationStrategy)
+	if v.CapacityReservationOptions != nil {
+		b = append(b, "<capacityReservationOptions>"...)
+		b = v.CapacityReservationOptions.AppendXML(b)
+		b = append(b, "</capacityReservationOptions>"...)
+	}
+	b = xmlenc.Bool(b, "<singleInstanceType>", v.SingleInstanceType)
+	b = xmlenc.Bool(b, "<singleAvailabilityZone>", v.SingleAvailabilityZone)
+	b = xmlenc.Int(b, "<minTargetCapacity>", v.MinTargetCapacity)
+	b = xmlenc.String(b, "<maxTotalPrice>", v.MaxTotalPrice)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *PathComponent) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -7151,6 +7834,15 @@ func (v *PlacementGroupInfo) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</supportedStrategies>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PlacementResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	return b
 }
 
@@ -7442,6 +8134,23 @@ func (v *ReplaceRouteTableAssociationResult) AppendXML(b []byte) []byte {
 		b = append(b, "<associationState>"...)
 		b = v.AssociationState.AppendXML(b)
 		b = append(b, "</associationState>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RequestSpotInstancesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SpotInstanceRequests != nil {
+		b = append(b, "<spotInstanceRequestSet>"...)
+		for _, e := range v.SpotInstanceRequests {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</spotInstanceRequestSet>"...)
 	}
 	return b
 }
@@ -7900,6 +8609,15 @@ func (v *RuleOption) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *RunInstancesMonitoringEnabled) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *SecurityGroup) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8157,6 +8875,118 @@ func (v *SnapshotTierStatus) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *SpotInstanceRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<actualBlockHourlyPrice>", v.ActualBlockHourlyPrice)
+	b = xmlenc.String(b, "<availabilityZoneGroup>", v.AvailabilityZoneGroup)
+	b = xmlenc.Int(b, "<blockDurationMinutes>", v.BlockDurationMinutes)
+	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	if v.Fault != nil {
+		b = append(b, "<fault>"...)
+		b = v.Fault.AppendXML(b)
+		b = append(b, "</fault>"...)
+	}
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<launchGroup>", v.LaunchGroup)
+	if v.LaunchSpecification != nil {
+		b = append(b, "<launchSpecification>"...)
+		b = v.LaunchSpecification.AppendXML(b)
+		b = append(b, "</launchSpecification>"...)
+	}
+	b = xmlenc.String(b, "<launchedAvailabilityZone>", v.LaunchedAvailabilityZone)
+	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
+	b = xmlenc.String(b, "<spotInstanceRequestId>", v.SpotInstanceRequestId)
+	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
+	b = xmlenc.String(b, "<state>", v.State)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.Time(b, "<validFrom>", v.ValidFrom)
+	b = xmlenc.Time(b, "<validUntil>", v.ValidUntil)
+	b = xmlenc.String(b, "<instanceInterruptionBehavior>", v.InstanceInterruptionBehavior)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotInstanceStateFault) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotInstanceStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	b = xmlenc.Time(b, "<updateTime>", v.UpdateTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allocationStrategy>", v.AllocationStrategy)
+	if v.MaintenanceStrategies != nil {
+		b = append(b, "<maintenanceStrategies>"...)
+		b = v.MaintenanceStrategies.AppendXML(b)
+		b = append(b, "</maintenanceStrategies>"...)
+	}
+	b = xmlenc.String(b, "<instanceInterruptionBehavior>", v.InstanceInterruptionBehavior)
+	b = xmlenc.Int(b, "<instancePoolsToUseCount>", v.InstancePoolsToUseCount)
+	b = xmlenc.Bool(b, "<singleInstanceType>", v.SingleInstanceType)
+	b = xmlenc.Bool(b, "<singleAvailabilityZone>", v.SingleAvailabilityZone)
+	b = xmlenc.Int(b, "<minTargetCapacity>", v.MinTargetCapacity)
+	b = xmlenc.String(b, "<maxTotalPrice>", v.MaxTotalPrice)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotPlacement) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<groupName>", v.GroupName)
+	b = xmlenc.String(b, "<tenancy>", v.Tenancy)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotPrice) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
+	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
+	b = xmlenc.Time(b, "<timestamp>", v.Timestamp)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *StaleIpPermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8402,6 +9232,19 @@ func (v *TagDescription) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
 	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
 	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TargetCapacitySpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<totalTargetCapacity>", v.TotalTargetCapacity)
+	b = xmlenc.Int(b, "<onDemandTargetCapacity>", v.OnDemandTargetCapacity)
+	b = xmlenc.Int(b, "<spotTargetCapacity>", v.SpotTargetCapacity)
+	b = xmlenc.String(b, "<defaultTargetCapacityType>", v.DefaultTargetCapacityType)
+	b = xmlenc.String(b, "<targetCapacityUnitType>", v.TargetCapacityUnitType)
 	return b
 }
 

@@ -892,6 +892,15 @@ var Generated = []string{
 	"CreateSubnetCidrReservation",
 	"GetSubnetCidrReservations",
 	"DeleteSubnetCidrReservation",
+	"RequestSpotInstances",
+	"DescribeSpotInstanceRequests",
+	"CancelSpotInstanceRequests",
+	"DescribeSpotPriceHistory",
+	"CreateFleet",
+	"DescribeFleets",
+	"DescribeFleetInstances",
+	"ModifyFleet",
+	"DeleteFleets",
 }
 
 // Minimal has, by action, a smallest request that its type takes: what the model
@@ -1141,4 +1150,13 @@ var Minimal = map[string]string{
 	"CreateSubnetCidrReservation":                 "Cidr=x&ReservationType=prefix&SubnetId=x",
 	"GetSubnetCidrReservations":                   "SubnetId=x",
 	"DeleteSubnetCidrReservation":                 "SubnetCidrReservationId=x",
+	"RequestSpotInstances":                        "",
+	"DescribeSpotInstanceRequests":                "",
+	"CancelSpotInstanceRequests":                  "SpotInstanceRequestId.1=x",
+	"DescribeSpotPriceHistory":                    "",
+	"CreateFleet":                                 "LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId=x&TargetCapacitySpecification.TotalTargetCapacity=1",
+	"DescribeFleets":                              "",
+	"DescribeFleetInstances":                      "FleetId=x",
+	"ModifyFleet":                                 "FleetId=x",
+	"DeleteFleets":                                "FleetId.1=x&TerminateInstances=true",
 }

@@ -734,4 +734,31 @@ var table = wiretest.Table{
 	"DeleteSubnetCidrReservation": func() (query.Decodable, protocol.Output) {
 		return new(gen.DeleteSubnetCidrReservationRequest), new(gen.DeleteSubnetCidrReservationResult)
 	},
+	"RequestSpotInstances": func() (query.Decodable, protocol.Output) {
+		return new(gen.RequestSpotInstancesRequest), new(gen.RequestSpotInstancesResult)
+	},
+	"DescribeSpotInstanceRequests": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeSpotInstanceRequestsRequest), new(gen.DescribeSpotInstanceRequestsResult)
+	},
+	"CancelSpotInstanceRequests": func() (query.Decodable, protocol.Output) {
+		return new(gen.CancelSpotInstanceRequestsRequest), new(gen.CancelSpotInstanceRequestsResult)
+	},
+	"DescribeSpotPriceHistory": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeSpotPriceHistoryRequest), new(gen.DescribeSpotPriceHistoryResult)
+	},
+	"CreateFleet": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateFleetRequest), new(gen.CreateFleetResult)
+	},
+	"DescribeFleets": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeFleetsRequest), new(gen.DescribeFleetsResult)
+	},
+	"DescribeFleetInstances": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeFleetInstancesRequest), new(gen.DescribeFleetInstancesResult)
+	},
+	"ModifyFleet": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyFleetRequest), new(gen.ModifyFleetResult)
+	},
+	"DeleteFleets": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteFleetsRequest), new(gen.DeleteFleetsResult)
+	},
 }

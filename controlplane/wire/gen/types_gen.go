@@ -50,6 +50,14 @@ type AccountAttributeValue struct {
 	AttributeValue *string `xml:"attributeValue"`
 }
 
+// ActiveInstance is the structure of that name in the model.
+type ActiveInstance struct {
+	InstanceId            *string `xml:"instanceId"`
+	InstanceType          *string `xml:"instanceType"`
+	SpotInstanceRequestId *string `xml:"spotInstanceRequestId"`
+	InstanceHealth        *string `xml:"instanceHealth"`
+}
+
 // AddPrefixListEntry is the structure of that name in the model.
 type AddPrefixListEntry struct {
 	Cidr        *string
@@ -476,6 +484,23 @@ type CancelImportTaskResult struct {
 	State         *string `xml:"state"`
 }
 
+// CancelSpotInstanceRequestsRequest is the structure of that name in the model.
+type CancelSpotInstanceRequestsRequest struct {
+	DryRun                 *bool
+	SpotInstanceRequestIds []string
+}
+
+// CancelSpotInstanceRequestsResult is the structure of that name in the model.
+type CancelSpotInstanceRequestsResult struct {
+	CancelledSpotInstanceRequests []*CancelledSpotInstanceRequest `xml:"spotInstanceRequestSet>item"`
+}
+
+// CancelledSpotInstanceRequest is the structure of that name in the model.
+type CancelledSpotInstanceRequest struct {
+	SpotInstanceRequestId *string `xml:"spotInstanceRequestId"`
+	State                 *string `xml:"state"`
+}
+
 // CapacityAllocation is the structure of that name in the model.
 type CapacityAllocation struct {
 	AllocationType *string `xml:"allocationType"`
@@ -508,6 +533,16 @@ type CapacityReservation struct {
 	PlacementGroupArn          *string               `xml:"placementGroupArn"`
 	CapacityAllocations        []*CapacityAllocation `xml:"capacityAllocationSet>item"`
 	ReservationType            *string               `xml:"reservationType"`
+}
+
+// CapacityReservationOptions is the structure of that name in the model.
+type CapacityReservationOptions struct {
+	UsageStrategy *string `xml:"usageStrategy"`
+}
+
+// CapacityReservationOptionsRequest is the structure of that name in the model.
+type CapacityReservationOptionsRequest struct {
+	UsageStrategy *string
 }
 
 // CapacityReservationSpecification is the structure of that name in the model.
@@ -563,9 +598,9 @@ type ConnectionTrackingSpecification struct {
 
 // ConnectionTrackingSpecificationRequest is the structure of that name in the model.
 type ConnectionTrackingSpecificationRequest struct {
-	TcpEstablishedTimeout *int64
-	UdpStreamTimeout      *int64
-	UdpTimeout            *int64
+	TcpEstablishedTimeout *int64 `xml:"TcpEstablishedTimeout"`
+	UdpStreamTimeout      *int64 `xml:"UdpStreamTimeout"`
+	UdpTimeout            *int64 `xml:"UdpTimeout"`
 }
 
 // ConnectionTrackingSpecificationResponse is the structure of that name in the model.
@@ -700,6 +735,48 @@ type CreateEgressOnlyInternetGatewayRequest struct {
 type CreateEgressOnlyInternetGatewayResult struct {
 	ClientToken               *string                    `xml:"clientToken"`
 	EgressOnlyInternetGateway *EgressOnlyInternetGateway `xml:"egressOnlyInternetGateway"`
+}
+
+// CreateFleetError is the structure of that name in the model.
+type CreateFleetError struct {
+	LaunchTemplateAndOverrides *LaunchTemplateAndOverridesResponse `xml:"launchTemplateAndOverrides"`
+	Lifecycle                  *string                             `xml:"lifecycle"`
+	ErrorCode                  *string                             `xml:"errorCode"`
+	ErrorMessage               *string                             `xml:"errorMessage"`
+}
+
+// CreateFleetInstance is the structure of that name in the model.
+type CreateFleetInstance struct {
+	LaunchTemplateAndOverrides *LaunchTemplateAndOverridesResponse `xml:"launchTemplateAndOverrides"`
+	Lifecycle                  *string                             `xml:"lifecycle"`
+	InstanceIds                []string                            `xml:"instanceIds>item"`
+	InstanceType               *string                             `xml:"instanceType"`
+	Platform                   *string                             `xml:"platform"`
+}
+
+// CreateFleetRequest is the structure of that name in the model.
+type CreateFleetRequest struct {
+	DryRun                           *bool
+	ClientToken                      *string
+	SpotOptions                      *SpotOptionsRequest
+	OnDemandOptions                  *OnDemandOptionsRequest
+	ExcessCapacityTerminationPolicy  *string
+	LaunchTemplateConfigs            []*FleetLaunchTemplateConfigRequest
+	TargetCapacitySpecification      *TargetCapacitySpecificationRequest
+	TerminateInstancesWithExpiration *bool
+	Type                             *string
+	ValidFrom                        *time.Time
+	ValidUntil                       *time.Time
+	ReplaceUnhealthyInstances        *bool
+	TagSpecifications                []*TagSpecification
+	Context                          *string
+}
+
+// CreateFleetResult is the structure of that name in the model.
+type CreateFleetResult struct {
+	FleetId   *string                `xml:"fleetId"`
+	Errors    []*CreateFleetError    `xml:"errorSet>item"`
+	Instances []*CreateFleetInstance `xml:"fleetInstanceSet>item"`
 }
 
 // CreateFlowLogsRequest is the structure of that name in the model.
@@ -1176,6 +1253,38 @@ type DeleteEgressOnlyInternetGatewayResult struct {
 	ReturnCode *bool `xml:"returnCode"`
 }
 
+// DeleteFleetError is the structure of that name in the model.
+type DeleteFleetError struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// DeleteFleetErrorItem is the structure of that name in the model.
+type DeleteFleetErrorItem struct {
+	Error   *DeleteFleetError `xml:"error"`
+	FleetId *string           `xml:"fleetId"`
+}
+
+// DeleteFleetSuccessItem is the structure of that name in the model.
+type DeleteFleetSuccessItem struct {
+	CurrentFleetState  *string `xml:"currentFleetState"`
+	PreviousFleetState *string `xml:"previousFleetState"`
+	FleetId            *string `xml:"fleetId"`
+}
+
+// DeleteFleetsRequest is the structure of that name in the model.
+type DeleteFleetsRequest struct {
+	DryRun             *bool
+	FleetIds           []string
+	TerminateInstances *bool
+}
+
+// DeleteFleetsResult is the structure of that name in the model.
+type DeleteFleetsResult struct {
+	SuccessfulFleetDeletions   []*DeleteFleetSuccessItem `xml:"successfulFleetDeletionSet>item"`
+	UnsuccessfulFleetDeletions []*DeleteFleetErrorItem   `xml:"unsuccessfulFleetDeletionSet>item"`
+}
+
 // DeleteFlowLogsRequest is the structure of that name in the model.
 type DeleteFlowLogsRequest struct {
 	DryRun     *bool
@@ -1595,6 +1704,54 @@ type DescribeFastSnapshotRestoresRequest struct {
 type DescribeFastSnapshotRestoresResult struct {
 	FastSnapshotRestores []*DescribeFastSnapshotRestoreSuccessItem `xml:"fastSnapshotRestoreSet>item"`
 	NextToken            *string                                   `xml:"nextToken"`
+}
+
+// DescribeFleetError is the structure of that name in the model.
+type DescribeFleetError struct {
+	LaunchTemplateAndOverrides *LaunchTemplateAndOverridesResponse `xml:"launchTemplateAndOverrides"`
+	Lifecycle                  *string                             `xml:"lifecycle"`
+	ErrorCode                  *string                             `xml:"errorCode"`
+	ErrorMessage               *string                             `xml:"errorMessage"`
+}
+
+// DescribeFleetInstancesRequest is the structure of that name in the model.
+type DescribeFleetInstancesRequest struct {
+	DryRun     *bool
+	MaxResults *int64
+	NextToken  *string
+	FleetId    *string
+	Filters    []*Filter
+}
+
+// DescribeFleetInstancesResult is the structure of that name in the model.
+type DescribeFleetInstancesResult struct {
+	ActiveInstances []*ActiveInstance `xml:"activeInstanceSet>item"`
+	NextToken       *string           `xml:"nextToken"`
+	FleetId         *string           `xml:"fleetId"`
+}
+
+// DescribeFleetsInstances is the structure of that name in the model.
+type DescribeFleetsInstances struct {
+	LaunchTemplateAndOverrides *LaunchTemplateAndOverridesResponse `xml:"launchTemplateAndOverrides"`
+	Lifecycle                  *string                             `xml:"lifecycle"`
+	InstanceIds                []string                            `xml:"instanceIds>item"`
+	InstanceType               *string                             `xml:"instanceType"`
+	Platform                   *string                             `xml:"platform"`
+}
+
+// DescribeFleetsRequest is the structure of that name in the model.
+type DescribeFleetsRequest struct {
+	DryRun     *bool
+	MaxResults *int64
+	NextToken  *string
+	FleetIds   []string
+	Filters    []*Filter
+}
+
+// DescribeFleetsResult is the structure of that name in the model.
+type DescribeFleetsResult struct {
+	NextToken *string      `xml:"nextToken"`
+	Fleets    []*FleetData `xml:"fleetSet>item"`
 }
 
 // DescribeFlowLogsRequest is the structure of that name in the model.
@@ -2158,6 +2315,40 @@ type DescribeSnapshotsResult struct {
 	NextToken *string     `xml:"nextToken"`
 }
 
+// DescribeSpotInstanceRequestsRequest is the structure of that name in the model.
+type DescribeSpotInstanceRequestsRequest struct {
+	Filters                []*Filter
+	DryRun                 *bool
+	SpotInstanceRequestIds []string
+	NextToken              *string
+	MaxResults             *int64
+}
+
+// DescribeSpotInstanceRequestsResult is the structure of that name in the model.
+type DescribeSpotInstanceRequestsResult struct {
+	SpotInstanceRequests []*SpotInstanceRequest `xml:"spotInstanceRequestSet>item"`
+	NextToken            *string                `xml:"nextToken"`
+}
+
+// DescribeSpotPriceHistoryRequest is the structure of that name in the model.
+type DescribeSpotPriceHistoryRequest struct {
+	Filters             []*Filter
+	AvailabilityZone    *string
+	DryRun              *bool
+	EndTime             *time.Time
+	InstanceTypes       []string
+	MaxResults          *int64
+	NextToken           *string
+	ProductDescriptions []string
+	StartTime           *time.Time
+}
+
+// DescribeSpotPriceHistoryResult is the structure of that name in the model.
+type DescribeSpotPriceHistoryResult struct {
+	NextToken        *string      `xml:"nextToken"`
+	SpotPriceHistory []*SpotPrice `xml:"spotPriceHistorySet>item"`
+}
+
 // DescribeStaleSecurityGroupsRequest is the structure of that name in the model.
 type DescribeStaleSecurityGroupsRequest struct {
 	DryRun     *bool
@@ -2655,8 +2846,8 @@ type EnaSrdSpecification struct {
 
 // EnaSrdSpecificationRequest is the structure of that name in the model.
 type EnaSrdSpecificationRequest struct {
-	EnaSrdEnabled          *bool
-	EnaSrdUdpSpecification *EnaSrdUdpSpecificationRequest
+	EnaSrdEnabled          *bool                          `xml:"EnaSrdEnabled"`
+	EnaSrdUdpSpecification *EnaSrdUdpSpecificationRequest `xml:"EnaSrdUdpSpecification"`
 }
 
 // EnaSrdUdpSpecification is the structure of that name in the model.
@@ -2666,7 +2857,7 @@ type EnaSrdUdpSpecification struct {
 
 // EnaSrdUdpSpecificationRequest is the structure of that name in the model.
 type EnaSrdUdpSpecificationRequest struct {
-	EnaSrdUdpEnabled *bool
+	EnaSrdUdpEnabled *bool `xml:"EnaSrdUdpEnabled"`
 }
 
 // EnableAllowedImagesSettingsRequest is the structure of that name in the model.
@@ -2996,6 +3187,105 @@ type FirewallStatelessRule struct {
 	Protocols        []int64      `xml:"protocolSet>item"`
 	RuleAction       *string      `xml:"ruleAction"`
 	Priority         *int64       `xml:"priority"`
+}
+
+// FleetData is the structure of that name in the model.
+type FleetData struct {
+	ActivityStatus                   *string                      `xml:"activityStatus"`
+	CreateTime                       *time.Time                   `xml:"createTime"`
+	FleetId                          *string                      `xml:"fleetId"`
+	FleetState                       *string                      `xml:"fleetState"`
+	ClientToken                      *string                      `xml:"clientToken"`
+	ExcessCapacityTerminationPolicy  *string                      `xml:"excessCapacityTerminationPolicy"`
+	FulfilledCapacity                *float64                     `xml:"fulfilledCapacity"`
+	FulfilledOnDemandCapacity        *float64                     `xml:"fulfilledOnDemandCapacity"`
+	LaunchTemplateConfigs            []*FleetLaunchTemplateConfig `xml:"launchTemplateConfigs>item"`
+	TargetCapacitySpecification      *TargetCapacitySpecification `xml:"targetCapacitySpecification"`
+	TerminateInstancesWithExpiration *bool                        `xml:"terminateInstancesWithExpiration"`
+	Type                             *string                      `xml:"type"`
+	ValidFrom                        *time.Time                   `xml:"validFrom"`
+	ValidUntil                       *time.Time                   `xml:"validUntil"`
+	ReplaceUnhealthyInstances        *bool                        `xml:"replaceUnhealthyInstances"`
+	SpotOptions                      *SpotOptions                 `xml:"spotOptions"`
+	OnDemandOptions                  *OnDemandOptions             `xml:"onDemandOptions"`
+	Tags                             []*Tag                       `xml:"tagSet>item"`
+	Errors                           []*DescribeFleetError        `xml:"errorSet>item"`
+	Instances                        []*DescribeFleetsInstances   `xml:"fleetInstanceSet>item"`
+	Context                          *string                      `xml:"context"`
+}
+
+// FleetLaunchTemplateConfig is the structure of that name in the model.
+type FleetLaunchTemplateConfig struct {
+	LaunchTemplateSpecification *FleetLaunchTemplateSpecification `xml:"launchTemplateSpecification"`
+	Overrides                   []*FleetLaunchTemplateOverrides   `xml:"overrides>item"`
+}
+
+// FleetLaunchTemplateConfigRequest is the structure of that name in the model.
+type FleetLaunchTemplateConfigRequest struct {
+	LaunchTemplateSpecification *FleetLaunchTemplateSpecificationRequest
+	Overrides                   []*FleetLaunchTemplateOverridesRequest
+}
+
+// FleetLaunchTemplateOverrides is the structure of that name in the model.
+type FleetLaunchTemplateOverrides struct {
+	InstanceType         *string               `xml:"instanceType"`
+	MaxPrice             *string               `xml:"maxPrice"`
+	SubnetId             *string               `xml:"subnetId"`
+	AvailabilityZone     *string               `xml:"availabilityZone"`
+	WeightedCapacity     *float64              `xml:"weightedCapacity"`
+	Priority             *float64              `xml:"priority"`
+	Placement            *PlacementResponse    `xml:"placement"`
+	InstanceRequirements *InstanceRequirements `xml:"instanceRequirements"`
+	ImageId              *string               `xml:"imageId"`
+}
+
+// FleetLaunchTemplateOverridesRequest is the structure of that name in the model.
+type FleetLaunchTemplateOverridesRequest struct {
+	InstanceType         *string
+	MaxPrice             *string
+	SubnetId             *string
+	AvailabilityZone     *string
+	WeightedCapacity     *float64
+	Priority             *float64
+	Placement            *Placement
+	InstanceRequirements *InstanceRequirementsRequest
+	ImageId              *string
+}
+
+// FleetLaunchTemplateSpecification is the structure of that name in the model.
+type FleetLaunchTemplateSpecification struct {
+	LaunchTemplateId   *string `xml:"launchTemplateId"`
+	LaunchTemplateName *string `xml:"launchTemplateName"`
+	Version            *string `xml:"version"`
+}
+
+// FleetLaunchTemplateSpecificationRequest is the structure of that name in the model.
+type FleetLaunchTemplateSpecificationRequest struct {
+	LaunchTemplateId   *string
+	LaunchTemplateName *string
+	Version            *string
+}
+
+// FleetSpotCapacityRebalance is the structure of that name in the model.
+type FleetSpotCapacityRebalance struct {
+	ReplacementStrategy *string `xml:"replacementStrategy"`
+	TerminationDelay    *int64  `xml:"terminationDelay"`
+}
+
+// FleetSpotCapacityRebalanceRequest is the structure of that name in the model.
+type FleetSpotCapacityRebalanceRequest struct {
+	ReplacementStrategy *string
+	TerminationDelay    *int64
+}
+
+// FleetSpotMaintenanceStrategies is the structure of that name in the model.
+type FleetSpotMaintenanceStrategies struct {
+	CapacityRebalance *FleetSpotCapacityRebalance `xml:"capacityRebalance"`
+}
+
+// FleetSpotMaintenanceStrategiesRequest is the structure of that name in the model.
+type FleetSpotMaintenanceStrategiesRequest struct {
+	CapacityRebalance *FleetSpotCapacityRebalanceRequest
 }
 
 // FlowLog is the structure of that name in the model.
@@ -3337,8 +3627,8 @@ type IamInstanceProfileAssociation struct {
 
 // IamInstanceProfileSpecification is the structure of that name in the model.
 type IamInstanceProfileSpecification struct {
-	Arn  *string
-	Name *string
+	Arn  *string `xml:"arn"`
+	Name *string `xml:"name"`
 }
 
 // IcmpTypeCode is the structure of that name in the model.
@@ -3823,28 +4113,28 @@ type InstanceNetworkInterfaceAttachment struct {
 
 // InstanceNetworkInterfaceSpecification is the structure of that name in the model.
 type InstanceNetworkInterfaceSpecification struct {
-	AssociatePublicIpAddress        *bool
-	DeleteOnTermination             *bool
-	Description                     *string
-	DeviceIndex                     *int64
-	Groups                          []string
-	Ipv6AddressCount                *int64
-	Ipv6Addresses                   []*InstanceIpv6Address
-	NetworkInterfaceId              *string
-	PrivateIpAddress                *string
-	PrivateIpAddresses              []*PrivateIpAddressSpecification
-	SecondaryPrivateIpAddressCount  *int64
-	SubnetId                        *string
-	AssociateCarrierIpAddress       *bool
-	InterfaceType                   *string
-	NetworkCardIndex                *int64
-	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest
-	Ipv4PrefixCount                 *int64
-	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest
-	Ipv6PrefixCount                 *int64
-	PrimaryIpv6                     *bool
-	EnaSrdSpecification             *EnaSrdSpecificationRequest
-	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest
+	AssociatePublicIpAddress        *bool                                   `xml:"associatePublicIpAddress"`
+	DeleteOnTermination             *bool                                   `xml:"deleteOnTermination"`
+	Description                     *string                                 `xml:"description"`
+	DeviceIndex                     *int64                                  `xml:"deviceIndex"`
+	Groups                          []string                                `xml:"SecurityGroupId>SecurityGroupId"`
+	Ipv6AddressCount                *int64                                  `xml:"ipv6AddressCount"`
+	Ipv6Addresses                   []*InstanceIpv6Address                  `xml:"ipv6AddressesSet>item"`
+	NetworkInterfaceId              *string                                 `xml:"networkInterfaceId"`
+	PrivateIpAddress                *string                                 `xml:"privateIpAddress"`
+	PrivateIpAddresses              []*PrivateIpAddressSpecification        `xml:"privateIpAddressesSet>item"`
+	SecondaryPrivateIpAddressCount  *int64                                  `xml:"secondaryPrivateIpAddressCount"`
+	SubnetId                        *string                                 `xml:"subnetId"`
+	AssociateCarrierIpAddress       *bool                                   `xml:"AssociateCarrierIpAddress"`
+	InterfaceType                   *string                                 `xml:"InterfaceType"`
+	NetworkCardIndex                *int64                                  `xml:"NetworkCardIndex"`
+	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest       `xml:"Ipv4Prefix>item"`
+	Ipv4PrefixCount                 *int64                                  `xml:"Ipv4PrefixCount"`
+	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest       `xml:"Ipv6Prefix>item"`
+	Ipv6PrefixCount                 *int64                                  `xml:"Ipv6PrefixCount"`
+	PrimaryIpv6                     *bool                                   `xml:"PrimaryIpv6"`
+	EnaSrdSpecification             *EnaSrdSpecificationRequest             `xml:"EnaSrdSpecification"`
+	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest `xml:"ConnectionTrackingSpecification"`
 }
 
 // InstancePrivateIpAddress is the structure of that name in the model.
@@ -4073,7 +4363,7 @@ type Ipv4PrefixSpecification struct {
 
 // Ipv4PrefixSpecificationRequest is the structure of that name in the model.
 type Ipv4PrefixSpecificationRequest struct {
-	Ipv4Prefix *string
+	Ipv4Prefix *string `xml:"Ipv4Prefix"`
 }
 
 // Ipv4PrefixSpecificationResponse is the structure of that name in the model.
@@ -4093,7 +4383,7 @@ type Ipv6PrefixSpecification struct {
 
 // Ipv6PrefixSpecificationRequest is the structure of that name in the model.
 type Ipv6PrefixSpecificationRequest struct {
-	Ipv6Prefix *string
+	Ipv6Prefix *string `xml:"Ipv6Prefix"`
 }
 
 // Ipv6PrefixSpecificationResponse is the structure of that name in the model.
@@ -4141,6 +4431,25 @@ type LaunchPermissionModifications struct {
 	Remove []*LaunchPermission
 }
 
+// LaunchSpecification is the structure of that name in the model.
+type LaunchSpecification struct {
+	UserData            *string                                  `xml:"userData"`
+	SecurityGroups      []*GroupIdentifier                       `xml:"groupSet>item"`
+	AddressingType      *string                                  `xml:"addressingType"`
+	BlockDeviceMappings []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item"`
+	EbsOptimized        *bool                                    `xml:"ebsOptimized"`
+	IamInstanceProfile  *IamInstanceProfileSpecification         `xml:"iamInstanceProfile"`
+	ImageId             *string                                  `xml:"imageId"`
+	InstanceType        *string                                  `xml:"instanceType"`
+	KernelId            *string                                  `xml:"kernelId"`
+	KeyName             *string                                  `xml:"keyName"`
+	NetworkInterfaces   []*InstanceNetworkInterfaceSpecification `xml:"networkInterfaceSet>item"`
+	Placement           *SpotPlacement                           `xml:"placement"`
+	RamdiskId           *string                                  `xml:"ramdiskId"`
+	SubnetId            *string                                  `xml:"subnetId"`
+	Monitoring          *RunInstancesMonitoringEnabled           `xml:"monitoring"`
+}
+
 // LaunchTemplate is the structure of that name in the model.
 type LaunchTemplate struct {
 	LaunchTemplateId     *string    `xml:"launchTemplateId"`
@@ -4150,6 +4459,12 @@ type LaunchTemplate struct {
 	DefaultVersionNumber *int64     `xml:"defaultVersionNumber"`
 	LatestVersionNumber  *int64     `xml:"latestVersionNumber"`
 	Tags                 []*Tag     `xml:"tagSet>item"`
+}
+
+// LaunchTemplateAndOverridesResponse is the structure of that name in the model.
+type LaunchTemplateAndOverridesResponse struct {
+	LaunchTemplateSpecification *FleetLaunchTemplateSpecification `xml:"launchTemplateSpecification"`
+	Overrides                   *FleetLaunchTemplateOverrides     `xml:"overrides"`
 }
 
 // LaunchTemplateBlockDeviceMapping is the structure of that name in the model.
@@ -4661,6 +4976,21 @@ type ModifyEbsDefaultKmsKeyIdRequest struct {
 // ModifyEbsDefaultKmsKeyIdResult is the structure of that name in the model.
 type ModifyEbsDefaultKmsKeyIdResult struct {
 	KmsKeyId *string `xml:"kmsKeyId"`
+}
+
+// ModifyFleetRequest is the structure of that name in the model.
+type ModifyFleetRequest struct {
+	DryRun                          *bool
+	ExcessCapacityTerminationPolicy *string
+	LaunchTemplateConfigs           []*FleetLaunchTemplateConfigRequest
+	FleetId                         *string
+	TargetCapacitySpecification     *TargetCapacitySpecificationRequest
+	Context                         *string
+}
+
+// ModifyFleetResult is the structure of that name in the model.
+type ModifyFleetResult struct {
+	Return *bool `xml:"return"`
 }
 
 // ModifyHostsRequest is the structure of that name in the model.
@@ -5242,6 +5572,26 @@ type NitroTpmInfo struct {
 	SupportedVersions []string `xml:"supportedVersions>item"`
 }
 
+// OnDemandOptions is the structure of that name in the model.
+type OnDemandOptions struct {
+	AllocationStrategy         *string                     `xml:"allocationStrategy"`
+	CapacityReservationOptions *CapacityReservationOptions `xml:"capacityReservationOptions"`
+	SingleInstanceType         *bool                       `xml:"singleInstanceType"`
+	SingleAvailabilityZone     *bool                       `xml:"singleAvailabilityZone"`
+	MinTargetCapacity          *int64                      `xml:"minTargetCapacity"`
+	MaxTotalPrice              *string                     `xml:"maxTotalPrice"`
+}
+
+// OnDemandOptionsRequest is the structure of that name in the model.
+type OnDemandOptionsRequest struct {
+	AllocationStrategy         *string
+	CapacityReservationOptions *CapacityReservationOptionsRequest
+	SingleInstanceType         *bool
+	SingleAvailabilityZone     *bool
+	MinTargetCapacity          *int64
+	MaxTotalPrice              *string
+}
+
 // PathComponent is the structure of that name in the model.
 type PathComponent struct {
 	SequenceNumber                *int64                         `xml:"sequenceNumber"`
@@ -5324,6 +5674,11 @@ type PlacementGroup struct {
 // PlacementGroupInfo is the structure of that name in the model.
 type PlacementGroupInfo struct {
 	SupportedStrategies []string `xml:"supportedStrategies>item"`
+}
+
+// PlacementResponse is the structure of that name in the model.
+type PlacementResponse struct {
+	GroupName *string `xml:"groupName"`
 }
 
 // PortRange is the structure of that name in the model.
@@ -5639,6 +5994,48 @@ type RequestLaunchTemplateData struct {
 	DisableApiStop                    *bool
 }
 
+// RequestSpotInstancesRequest is the structure of that name in the model.
+type RequestSpotInstancesRequest struct {
+	AvailabilityZoneGroup        *string
+	BlockDurationMinutes         *int64
+	ClientToken                  *string
+	DryRun                       *bool
+	InstanceCount                *int64
+	LaunchGroup                  *string
+	LaunchSpecification          *RequestSpotLaunchSpecification
+	SpotPrice                    *string
+	Type                         *string
+	ValidFrom                    *time.Time
+	ValidUntil                   *time.Time
+	TagSpecifications            []*TagSpecification
+	InstanceInterruptionBehavior *string
+}
+
+// RequestSpotInstancesResult is the structure of that name in the model.
+type RequestSpotInstancesResult struct {
+	SpotInstanceRequests []*SpotInstanceRequest `xml:"spotInstanceRequestSet>item"`
+}
+
+// RequestSpotLaunchSpecification is the structure of that name in the model.
+type RequestSpotLaunchSpecification struct {
+	SecurityGroupIds    []string
+	SecurityGroups      []string
+	AddressingType      *string
+	BlockDeviceMappings []*BlockDeviceMapping
+	EbsOptimized        *bool
+	IamInstanceProfile  *IamInstanceProfileSpecification
+	ImageId             *string
+	InstanceType        *string
+	KernelId            *string
+	KeyName             *string
+	Monitoring          *RunInstancesMonitoringEnabled
+	NetworkInterfaces   []*InstanceNetworkInterfaceSpecification
+	Placement           *SpotPlacement
+	RamdiskId           *string
+	SubnetId            *string
+	UserData            *string
+}
+
 // Reservation is the structure of that name in the model.
 type Reservation struct {
 	Groups        []*GroupIdentifier `xml:"groupSet>item"`
@@ -5912,7 +6309,7 @@ type RuleOption struct {
 
 // RunInstancesMonitoringEnabled is the structure of that name in the model.
 type RunInstancesMonitoringEnabled struct {
-	Enabled *bool
+	Enabled *bool `xml:"enabled"`
 }
 
 // RunInstancesRequest is the structure of that name in the model.
@@ -6133,6 +6530,42 @@ type SnapshotTierStatus struct {
 	RestoreExpiryTime                *time.Time `xml:"restoreExpiryTime"`
 }
 
+// SpotInstanceRequest is the structure of that name in the model.
+type SpotInstanceRequest struct {
+	ActualBlockHourlyPrice       *string                 `xml:"actualBlockHourlyPrice"`
+	AvailabilityZoneGroup        *string                 `xml:"availabilityZoneGroup"`
+	BlockDurationMinutes         *int64                  `xml:"blockDurationMinutes"`
+	CreateTime                   *time.Time              `xml:"createTime"`
+	Fault                        *SpotInstanceStateFault `xml:"fault"`
+	InstanceId                   *string                 `xml:"instanceId"`
+	LaunchGroup                  *string                 `xml:"launchGroup"`
+	LaunchSpecification          *LaunchSpecification    `xml:"launchSpecification"`
+	LaunchedAvailabilityZone     *string                 `xml:"launchedAvailabilityZone"`
+	ProductDescription           *string                 `xml:"productDescription"`
+	SpotInstanceRequestId        *string                 `xml:"spotInstanceRequestId"`
+	SpotPrice                    *string                 `xml:"spotPrice"`
+	State                        *string                 `xml:"state"`
+	Status                       *SpotInstanceStatus     `xml:"status"`
+	Tags                         []*Tag                  `xml:"tagSet>item"`
+	Type                         *string                 `xml:"type"`
+	ValidFrom                    *time.Time              `xml:"validFrom"`
+	ValidUntil                   *time.Time              `xml:"validUntil"`
+	InstanceInterruptionBehavior *string                 `xml:"instanceInterruptionBehavior"`
+}
+
+// SpotInstanceStateFault is the structure of that name in the model.
+type SpotInstanceStateFault struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// SpotInstanceStatus is the structure of that name in the model.
+type SpotInstanceStatus struct {
+	Code       *string    `xml:"code"`
+	Message    *string    `xml:"message"`
+	UpdateTime *time.Time `xml:"updateTime"`
+}
+
 // SpotMarketOptions is the structure of that name in the model.
 type SpotMarketOptions struct {
 	MaxPrice                     *string
@@ -6140,6 +6573,46 @@ type SpotMarketOptions struct {
 	BlockDurationMinutes         *int64
 	ValidUntil                   *time.Time
 	InstanceInterruptionBehavior *string
+}
+
+// SpotOptions is the structure of that name in the model.
+type SpotOptions struct {
+	AllocationStrategy           *string                         `xml:"allocationStrategy"`
+	MaintenanceStrategies        *FleetSpotMaintenanceStrategies `xml:"maintenanceStrategies"`
+	InstanceInterruptionBehavior *string                         `xml:"instanceInterruptionBehavior"`
+	InstancePoolsToUseCount      *int64                          `xml:"instancePoolsToUseCount"`
+	SingleInstanceType           *bool                           `xml:"singleInstanceType"`
+	SingleAvailabilityZone       *bool                           `xml:"singleAvailabilityZone"`
+	MinTargetCapacity            *int64                          `xml:"minTargetCapacity"`
+	MaxTotalPrice                *string                         `xml:"maxTotalPrice"`
+}
+
+// SpotOptionsRequest is the structure of that name in the model.
+type SpotOptionsRequest struct {
+	AllocationStrategy           *string
+	MaintenanceStrategies        *FleetSpotMaintenanceStrategiesRequest
+	InstanceInterruptionBehavior *string
+	InstancePoolsToUseCount      *int64
+	SingleInstanceType           *bool
+	SingleAvailabilityZone       *bool
+	MinTargetCapacity            *int64
+	MaxTotalPrice                *string
+}
+
+// SpotPlacement is the structure of that name in the model.
+type SpotPlacement struct {
+	AvailabilityZone *string `xml:"availabilityZone"`
+	GroupName        *string `xml:"groupName"`
+	Tenancy          *string `xml:"tenancy"`
+}
+
+// SpotPrice is the structure of that name in the model.
+type SpotPrice struct {
+	AvailabilityZone   *string    `xml:"availabilityZone"`
+	InstanceType       *string    `xml:"instanceType"`
+	ProductDescription *string    `xml:"productDescription"`
+	SpotPrice          *string    `xml:"spotPrice"`
+	Timestamp          *time.Time `xml:"timestamp"`
 }
 
 // StaleIpPermission is the structure of that name in the model.
@@ -6280,6 +6753,24 @@ type TagDescription struct {
 type TagSpecification struct {
 	ResourceType *string
 	Tags         []*Tag
+}
+
+// TargetCapacitySpecification is the structure of that name in the model.
+type TargetCapacitySpecification struct {
+	TotalTargetCapacity       *int64  `xml:"totalTargetCapacity"`
+	OnDemandTargetCapacity    *int64  `xml:"onDemandTargetCapacity"`
+	SpotTargetCapacity        *int64  `xml:"spotTargetCapacity"`
+	DefaultTargetCapacityType *string `xml:"defaultTargetCapacityType"`
+	TargetCapacityUnitType    *string `xml:"targetCapacityUnitType"`
+}
+
+// TargetCapacitySpecificationRequest is the structure of that name in the model.
+type TargetCapacitySpecificationRequest struct {
+	TotalTargetCapacity       *int64
+	OnDemandTargetCapacity    *int64
+	SpotTargetCapacity        *int64
+	DefaultTargetCapacityType *string
+	TargetCapacityUnitType    *string
 }
 
 // TerminateInstancesRequest is the structure of that name in the model.

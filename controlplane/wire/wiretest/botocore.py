@@ -52,8 +52,11 @@ def plain(v):
 
 with open(sys.argv[1]) as f:
     published = json.load(f)
-if published["metadata"]["protocol"] == "ec2":
+if published["metadata"]["protocol"] in ("ec2", "query"):
     for name, later in json.loads(sys.argv[3]).items():
+        service, _, name = name.rpartition(":")
+        if (service or "ec2") != published["metadata"]["endpointPrefix"]:
+            continue
         if isinstance(later.get("type"), str):
             published["shapes"][name] = later
             continue
@@ -61,7 +64,7 @@ if published["metadata"]["protocol"] == "ec2":
         if name.endswith("Result") and name[:-6] + "Request" in published["shapes"]:
             published["operations"].setdefault(name[:-6], {"name": name[:-6], "http": {"method": "POST", "requestUri": "/"}, "input": {"shape": name[:-6] + "Request"}})
         if name.endswith("Result") and name[:-6] in published["operations"]:
-            published["operations"][name[:-6]].setdefault("output", {"shape": name})
+            published["operations"][name[:-6]].setdefault("output", {"shape": name, **({"resultWrapper": name} if service else {})})
 published["metadata"].update(json.loads(sys.argv[4]))
 model = botocore.model.ServiceModel(published)
 protocol = model.metadata["protocol"]

@@ -39,6 +39,92 @@ func (v *AcceleratorTotalMemoryMiBRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AlarmSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Alarms":
+			v.Alarms = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Alarms = append(v.Alarms, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AttachInstancesQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AttachLoadBalancerTargetGroupsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TargetGroupARNs":
+			v.TargetGroupARNs = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.TargetGroupARNs = append(v.TargetGroupARNs, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.TargetGroupARNs) > 0, n, "TargetGroupARNs")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AttachTrafficSourcesType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TrafficSources":
+			v.TrafficSources = []*TrafficSourceIdentifier{}
+			for _, k := range d.Items(k, "member") {
+				e := new(TrafficSourceIdentifier)
+				e.DecodeQuery(d, k)
+				v.TrafficSources = append(v.TrafficSources, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.TrafficSources) > 0, n, "TrafficSources")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -61,6 +147,19 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AvailabilityZoneDistribution) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CapacityDistributionStrategy":
+			v.CapacityDistributionStrategy = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -106,6 +205,62 @@ func (v *BlockDeviceMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.DeviceName != nil, n, "DeviceName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CancelInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CapacityReservationPreference":
+			v.CapacityReservationPreference = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CompleteLifecycleActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LifecycleHookName":
+			v.LifecycleHookName = d.Text(k)
+			d.Length(k, v.LifecycleHookName, 1, 255)
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 1600)
+		case "LifecycleActionToken":
+			v.LifecycleActionToken = d.Text(k)
+			d.Length(k, v.LifecycleActionToken, 36, 36)
+		case "LifecycleActionResult":
+			v.LifecycleActionResult = d.Text(k)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+			d.Length(k, v.InstanceId, 1, 19)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LifecycleHookName != nil, n, "LifecycleHookName")
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.LifecycleActionResult != nil, n, "LifecycleActionResult")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -218,6 +373,14 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			if e := new(InstanceMaintenancePolicy); d.Given(e, k) {
 				v.InstanceMaintenancePolicy = e
 			}
+		case "AvailabilityZoneDistribution":
+			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
+				v.AvailabilityZoneDistribution = e
+			}
+		case "CapacityReservationSpecification":
+			if e := new(CapacityReservationSpecification); d.Given(e, k) {
+				v.CapacityReservationSpecification = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -309,6 +472,60 @@ func (v *CreateLaunchConfigurationType) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateOrUpdateTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.Tags) > 0, n, "Tags")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CustomizedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricName":
+			v.MetricName = d.Text(k)
+		case "Namespace":
+			v.Namespace = d.Text(k)
+		case "Dimensions":
+			v.Dimensions = []*MetricDimension{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+		case "Statistic":
+			v.Statistic = d.Enum(k, valuesMetricStatistic)
+		case "Unit":
+			v.Unit = d.Text(k)
+		case "Metrics":
+			v.Metrics = []*TargetTrackingMetricDataQuery{}
+			for _, k := range d.Items(k, "member") {
+				e := new(TargetTrackingMetricDataQuery)
+				e.DecodeQuery(d, k)
+				v.Metrics = append(v.Metrics, e)
+			}
+		case "Period":
+			v.Period = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -323,6 +540,120 @@ func (v *DeleteAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 		}
 	}
 	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteLifecycleHookType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LifecycleHookName":
+			v.LifecycleHookName = d.Text(k)
+			d.Length(k, v.LifecycleHookName, 1, 255)
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LifecycleHookName != nil, n, "LifecycleHookName")
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeletePolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "PolicyName":
+			v.PolicyName = d.Text(k)
+			d.Length(k, v.PolicyName, 1, 1600)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PolicyName != nil, n, "PolicyName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteScheduledActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScheduledActionName":
+			v.ScheduledActionName = d.Text(k)
+			d.Length(k, v.ScheduledActionName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.ScheduledActionName != nil, n, "ScheduledActionName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.Tags) > 0, n, "Tags")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteWarmPoolType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ForceDelete":
+			v.ForceDelete = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAccountLimitsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAdjustmentTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -341,6 +672,147 @@ func (v *DescribeAutoScalingInstancesType) DecodeQuery(d *query.Decoder, n *quer
 			v.MaxRecords = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeInstanceRefreshesType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "InstanceRefreshIds":
+			v.InstanceRefreshIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceRefreshIds = append(v.InstanceRefreshIds, *e)
+				}
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLifecycleHookTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLifecycleHooksType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "LifecycleHookNames":
+			v.LifecycleHookNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.LifecycleHookNames = append(v.LifecycleHookNames, *e)
+				}
+			}
+			d.Count(k, len(v.LifecycleHookNames), 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLoadBalancerTargetGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeLoadBalancersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMetricCollectionTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribePoliciesType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "PolicyNames":
+			v.PolicyNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.PolicyNames = append(v.PolicyNames, *e)
+				}
+			}
+		case "PolicyTypes":
+			v.PolicyTypes = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.PolicyTypes = append(v.PolicyTypes, *e)
+				}
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -375,6 +847,232 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeScalingProcessTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeScheduledActionsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScheduledActionNames":
+			v.ScheduledActionNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ScheduledActionNames = append(v.ScheduledActionNames, *e)
+				}
+			}
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filters":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTerminationPolicyTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrafficSourcesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TrafficSourceType":
+			v.TrafficSourceType = d.Text(k)
+			d.Length(k, v.TrafficSourceType, 1, 255)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeWarmPoolType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DesiredConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplate":
+			if e := new(LaunchTemplateSpecification); d.Given(e, k) {
+				v.LaunchTemplate = e
+			}
+		case "MixedInstancesPolicy":
+			if e := new(MixedInstancesPolicy); d.Given(e, k) {
+				v.MixedInstancesPolicy = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DetachInstancesQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ShouldDecrementDesiredCapacity":
+			v.ShouldDecrementDesiredCapacity = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.ShouldDecrementDesiredCapacity != nil, n, "ShouldDecrementDesiredCapacity")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DetachLoadBalancerTargetGroupsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TargetGroupARNs":
+			v.TargetGroupARNs = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.TargetGroupARNs = append(v.TargetGroupARNs, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.TargetGroupARNs) > 0, n, "TargetGroupARNs")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DetachTrafficSourcesType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TrafficSources":
+			v.TrafficSources = []*TrafficSourceIdentifier{}
+			for _, k := range d.Items(k, "member") {
+				e := new(TrafficSourceIdentifier)
+				e.DecodeQuery(d, k)
+				v.TrafficSources = append(v.TrafficSources, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.TrafficSources) > 0, n, "TrafficSources")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DisableMetricsCollectionQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "Metrics":
+			v.Metrics = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Metrics = append(v.Metrics, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Ebs) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -402,6 +1100,103 @@ func (v *Ebs) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EnableMetricsCollectionQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "Metrics":
+			v.Metrics = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Metrics = append(v.Metrics, *e)
+				}
+			}
+		case "Granularity":
+			v.Granularity = d.Text(k)
+			d.Length(k, v.Granularity, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.Granularity != nil, n, "Granularity")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EnterStandbyQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ShouldDecrementDesiredCapacity":
+			v.ShouldDecrementDesiredCapacity = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.ShouldDecrementDesiredCapacity != nil, n, "ShouldDecrementDesiredCapacity")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ExecutePolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "PolicyName":
+			v.PolicyName = d.Text(k)
+			d.Length(k, v.PolicyName, 1, 1600)
+		case "HonorCooldown":
+			v.HonorCooldown = d.Bool(k)
+		case "MetricValue":
+			v.MetricValue = d.Float(k)
+		case "BreachThreshold":
+			v.BreachThreshold = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PolicyName != nil, n, "PolicyName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ExitStandbyQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -597,6 +1392,19 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *InstanceReusePolicy) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ReuseOnScaleIn":
+			v.ReuseOnScaleIn = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *InstancesDistribution) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -789,6 +1597,96 @@ func (v *MemoryMiBRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Metric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Namespace":
+			v.Namespace = d.Text(k)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+		case "Dimensions":
+			v.Dimensions = []*MetricDimension{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Namespace != nil, n, "Namespace")
+	d.Require(v.MetricName != nil, n, "MetricName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MetricDataQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Id":
+			v.Id = d.Text(k)
+			d.Length(k, v.Id, 1, 255)
+		case "Expression":
+			v.Expression = d.Text(k)
+			d.Length(k, v.Expression, 1, 1023)
+		case "MetricStat":
+			if e := new(MetricStat); d.Given(e, k) {
+				v.MetricStat = e
+			}
+		case "Label":
+			v.Label = d.Text(k)
+			d.Length(k, v.Label, 0, 2047)
+		case "ReturnData":
+			v.ReturnData = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Id != nil, n, "Id")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MetricDimension) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.Value != nil, n, "Value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MetricStat) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Metric":
+			if e := new(Metric); d.Given(e, k) {
+				v.Metric = e
+			}
+		case "Stat":
+			v.Stat = d.Text(k)
+			d.Length(k, v.Stat, 1, 100)
+		case "Unit":
+			v.Unit = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Metric != nil, n, "Metric")
+	d.Require(v.Stat != nil, n, "Stat")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *MixedInstancesPolicy) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -840,6 +1738,455 @@ func (v *NetworkInterfaceCountRequest) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PredefinedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PredefinedMetricType":
+			v.PredefinedMetricType = d.Enum(k, valuesMetricType)
+		case "ResourceLabel":
+			v.ResourceLabel = d.Text(k)
+			d.Length(k, v.ResourceLabel, 1, 1023)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PredefinedMetricType != nil, n, "PredefinedMetricType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricSpecifications":
+			v.MetricSpecifications = []*PredictiveScalingMetricSpecification{}
+			for _, k := range d.Items(k, "member") {
+				e := new(PredictiveScalingMetricSpecification)
+				e.DecodeQuery(d, k)
+				v.MetricSpecifications = append(v.MetricSpecifications, e)
+			}
+		case "Mode":
+			v.Mode = d.Enum(k, valuesPredictiveScalingMode)
+		case "SchedulingBufferTime":
+			v.SchedulingBufferTime = d.Int(k, 32)
+			d.InRange(k, v.SchedulingBufferTime, 0, 9223372036854775807)
+		case "MaxCapacityBreachBehavior":
+			v.MaxCapacityBreachBehavior = d.Enum(k, valuesPredictiveScalingMaxCapacityBreachBehavior)
+		case "MaxCapacityBuffer":
+			v.MaxCapacityBuffer = d.Int(k, 32)
+			d.InRange(k, v.MaxCapacityBuffer, 0, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.MetricSpecifications) > 0, n, "MetricSpecifications")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingCustomizedCapacityMetric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricDataQueries":
+			v.MetricDataQueries = []*MetricDataQuery{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDataQuery)
+				e.DecodeQuery(d, k)
+				v.MetricDataQueries = append(v.MetricDataQueries, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.MetricDataQueries) > 0, n, "MetricDataQueries")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingCustomizedLoadMetric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricDataQueries":
+			v.MetricDataQueries = []*MetricDataQuery{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDataQuery)
+				e.DecodeQuery(d, k)
+				v.MetricDataQueries = append(v.MetricDataQueries, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.MetricDataQueries) > 0, n, "MetricDataQueries")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingCustomizedScalingMetric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricDataQueries":
+			v.MetricDataQueries = []*MetricDataQuery{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDataQuery)
+				e.DecodeQuery(d, k)
+				v.MetricDataQueries = append(v.MetricDataQueries, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.MetricDataQueries) > 0, n, "MetricDataQueries")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingMetricSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TargetValue":
+			v.TargetValue = d.Float(k)
+		case "PredefinedMetricPairSpecification":
+			if e := new(PredictiveScalingPredefinedMetricPair); d.Given(e, k) {
+				v.PredefinedMetricPairSpecification = e
+			}
+		case "PredefinedScalingMetricSpecification":
+			if e := new(PredictiveScalingPredefinedScalingMetric); d.Given(e, k) {
+				v.PredefinedScalingMetricSpecification = e
+			}
+		case "PredefinedLoadMetricSpecification":
+			if e := new(PredictiveScalingPredefinedLoadMetric); d.Given(e, k) {
+				v.PredefinedLoadMetricSpecification = e
+			}
+		case "CustomizedScalingMetricSpecification":
+			if e := new(PredictiveScalingCustomizedScalingMetric); d.Given(e, k) {
+				v.CustomizedScalingMetricSpecification = e
+			}
+		case "CustomizedLoadMetricSpecification":
+			if e := new(PredictiveScalingCustomizedLoadMetric); d.Given(e, k) {
+				v.CustomizedLoadMetricSpecification = e
+			}
+		case "CustomizedCapacityMetricSpecification":
+			if e := new(PredictiveScalingCustomizedCapacityMetric); d.Given(e, k) {
+				v.CustomizedCapacityMetricSpecification = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TargetValue != nil, n, "TargetValue")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingPredefinedLoadMetric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PredefinedMetricType":
+			v.PredefinedMetricType = d.Enum(k, valuesPredefinedLoadMetricType)
+		case "ResourceLabel":
+			v.ResourceLabel = d.Text(k)
+			d.Length(k, v.ResourceLabel, 1, 1023)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PredefinedMetricType != nil, n, "PredefinedMetricType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingPredefinedMetricPair) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PredefinedMetricType":
+			v.PredefinedMetricType = d.Enum(k, valuesPredefinedMetricPairType)
+		case "ResourceLabel":
+			v.ResourceLabel = d.Text(k)
+			d.Length(k, v.ResourceLabel, 1, 1023)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PredefinedMetricType != nil, n, "PredefinedMetricType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PredictiveScalingPredefinedScalingMetric) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PredefinedMetricType":
+			v.PredefinedMetricType = d.Enum(k, valuesPredefinedScalingMetricType)
+		case "ResourceLabel":
+			v.ResourceLabel = d.Text(k)
+			d.Length(k, v.ResourceLabel, 1, 1023)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PredefinedMetricType != nil, n, "PredefinedMetricType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutLifecycleHookType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LifecycleHookName":
+			v.LifecycleHookName = d.Text(k)
+			d.Length(k, v.LifecycleHookName, 1, 255)
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "LifecycleTransition":
+			v.LifecycleTransition = d.Text(k)
+		case "RoleARN":
+			v.RoleARN = d.Text(k)
+			d.Length(k, v.RoleARN, 1, 255)
+		case "NotificationTargetARN":
+			v.NotificationTargetARN = d.Text(k)
+			d.Length(k, v.NotificationTargetARN, 0, 255)
+		case "NotificationMetadata":
+			v.NotificationMetadata = d.Text(k)
+			d.Length(k, v.NotificationMetadata, 1, 4000)
+		case "HeartbeatTimeout":
+			v.HeartbeatTimeout = d.Int(k, 32)
+		case "DefaultResult":
+			v.DefaultResult = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LifecycleHookName != nil, n, "LifecycleHookName")
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutScalingPolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "PolicyName":
+			v.PolicyName = d.Text(k)
+			d.Length(k, v.PolicyName, 1, 255)
+		case "PolicyType":
+			v.PolicyType = d.Text(k)
+			d.Length(k, v.PolicyType, 1, 64)
+		case "AdjustmentType":
+			v.AdjustmentType = d.Text(k)
+			d.Length(k, v.AdjustmentType, 1, 255)
+		case "MinAdjustmentStep":
+			v.MinAdjustmentStep = d.Int(k, 32)
+		case "MinAdjustmentMagnitude":
+			v.MinAdjustmentMagnitude = d.Int(k, 32)
+		case "ScalingAdjustment":
+			v.ScalingAdjustment = d.Int(k, 32)
+		case "Cooldown":
+			v.Cooldown = d.Int(k, 32)
+		case "MetricAggregationType":
+			v.MetricAggregationType = d.Text(k)
+			d.Length(k, v.MetricAggregationType, 1, 32)
+		case "StepAdjustments":
+			v.StepAdjustments = []*StepAdjustment{}
+			for _, k := range d.Items(k, "member") {
+				e := new(StepAdjustment)
+				e.DecodeQuery(d, k)
+				v.StepAdjustments = append(v.StepAdjustments, e)
+			}
+		case "EstimatedInstanceWarmup":
+			v.EstimatedInstanceWarmup = d.Int(k, 32)
+		case "TargetTrackingConfiguration":
+			if e := new(TargetTrackingConfiguration); d.Given(e, k) {
+				v.TargetTrackingConfiguration = e
+			}
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		case "PredictiveScalingConfiguration":
+			if e := new(PredictiveScalingConfiguration); d.Given(e, k) {
+				v.PredictiveScalingConfiguration = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.PolicyName != nil, n, "PolicyName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutScheduledUpdateGroupActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScheduledActionName":
+			v.ScheduledActionName = d.Text(k)
+			d.Length(k, v.ScheduledActionName, 1, 255)
+		case "Time":
+			v.Time = d.Time(k)
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "Recurrence":
+			v.Recurrence = d.Text(k)
+			d.Length(k, v.Recurrence, 1, 255)
+		case "MinSize":
+			v.MinSize = d.Int(k, 32)
+		case "MaxSize":
+			v.MaxSize = d.Int(k, 32)
+		case "DesiredCapacity":
+			v.DesiredCapacity = d.Int(k, 32)
+		case "TimeZone":
+			v.TimeZone = d.Text(k)
+			d.Length(k, v.TimeZone, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.ScheduledActionName != nil, n, "ScheduledActionName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutWarmPoolType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "MaxGroupPreparedCapacity":
+			v.MaxGroupPreparedCapacity = d.Int(k, 32)
+			d.InRange(k, v.MaxGroupPreparedCapacity, -1, 9223372036854775807)
+		case "MinSize":
+			v.MinSize = d.Int(k, 32)
+			d.InRange(k, v.MinSize, 0, 9223372036854775807)
+		case "PoolState":
+			v.PoolState = d.Enum(k, valuesWarmPoolState)
+		case "InstanceReusePolicy":
+			if e := new(InstanceReusePolicy); d.Given(e, k) {
+				v.InstanceReusePolicy = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RecordLifecycleActionHeartbeatType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LifecycleHookName":
+			v.LifecycleHookName = d.Text(k)
+			d.Length(k, v.LifecycleHookName, 1, 255)
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 1600)
+		case "LifecycleActionToken":
+			v.LifecycleActionToken = d.Text(k)
+			d.Length(k, v.LifecycleActionToken, 36, 36)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+			d.Length(k, v.InstanceId, 1, 19)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LifecycleHookName != nil, n, "LifecycleHookName")
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RefreshPreferences) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MinHealthyPercentage":
+			v.MinHealthyPercentage = d.Int(k, 32)
+			d.InRange(k, v.MinHealthyPercentage, 0, 100)
+		case "InstanceWarmup":
+			v.InstanceWarmup = d.Int(k, 32)
+			d.InRange(k, v.InstanceWarmup, 0, 9223372036854775807)
+		case "CheckpointPercentages":
+			v.CheckpointPercentages = []int64{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Int(k, 32); e != nil {
+					v.CheckpointPercentages = append(v.CheckpointPercentages, *e)
+				}
+			}
+		case "CheckpointDelay":
+			v.CheckpointDelay = d.Int(k, 32)
+			d.InRange(k, v.CheckpointDelay, 0, 172800)
+		case "SkipMatching":
+			v.SkipMatching = d.Bool(k)
+		case "AutoRollback":
+			v.AutoRollback = d.Bool(k)
+		case "ScaleInProtectedInstances":
+			v.ScaleInProtectedInstances = d.Enum(k, valuesScaleInProtectedInstances)
+		case "StandbyInstances":
+			v.StandbyInstances = d.Enum(k, valuesStandbyInstances)
+		case "AlarmSpecification":
+			if e := new(AlarmSpecification); d.Given(e, k) {
+				v.AlarmSpecification = e
+			}
+		case "MaxHealthyPercentage":
+			v.MaxHealthyPercentage = d.Int(k, 32)
+			d.InRange(k, v.MaxHealthyPercentage, 100, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RollbackInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ScalingProcessQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScalingProcesses":
+			v.ScalingProcesses = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ScalingProcesses = append(v.ScalingProcesses, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SetDesiredCapacityType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -857,6 +2204,96 @@ func (v *SetDesiredCapacityType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
 	d.Require(v.DesiredCapacity != nil, n, "DesiredCapacity")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SetInstanceHealthQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+			d.Length(k, v.InstanceId, 1, 19)
+		case "HealthStatus":
+			v.HealthStatus = d.Text(k)
+			d.Length(k, v.HealthStatus, 1, 32)
+		case "ShouldRespectGracePeriod":
+			v.ShouldRespectGracePeriod = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.HealthStatus != nil, n, "HealthStatus")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SetInstanceProtectionQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ProtectedFromScaleIn":
+			v.ProtectedFromScaleIn = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.InstanceIds) > 0, n, "InstanceIds")
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.ProtectedFromScaleIn != nil, n, "ProtectedFromScaleIn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StartInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "Strategy":
+			v.Strategy = d.Enum(k, valuesRefreshStrategy)
+		case "DesiredConfiguration":
+			if e := new(DesiredConfiguration); d.Given(e, k) {
+				v.DesiredConfiguration = e
+			}
+		case "Preferences":
+			if e := new(RefreshPreferences); d.Given(e, k) {
+				v.Preferences = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StepAdjustment) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MetricIntervalLowerBound":
+			v.MetricIntervalLowerBound = d.Float(k)
+		case "MetricIntervalUpperBound":
+			v.MetricIntervalUpperBound = d.Float(k)
+		case "ScalingAdjustment":
+			v.ScalingAdjustment = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ScalingAdjustment != nil, n, "ScalingAdjustment")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -881,6 +2318,81 @@ func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Key != nil, n, "Key")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TargetTrackingConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PredefinedMetricSpecification":
+			if e := new(PredefinedMetricSpecification); d.Given(e, k) {
+				v.PredefinedMetricSpecification = e
+			}
+		case "CustomizedMetricSpecification":
+			if e := new(CustomizedMetricSpecification); d.Given(e, k) {
+				v.CustomizedMetricSpecification = e
+			}
+		case "TargetValue":
+			v.TargetValue = d.Float(k)
+		case "DisableScaleIn":
+			v.DisableScaleIn = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TargetValue != nil, n, "TargetValue")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TargetTrackingMetricDataQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Id":
+			v.Id = d.Text(k)
+			d.Length(k, v.Id, 1, 64)
+		case "Expression":
+			v.Expression = d.Text(k)
+			d.Length(k, v.Expression, 1, 2047)
+		case "MetricStat":
+			if e := new(TargetTrackingMetricStat); d.Given(e, k) {
+				v.MetricStat = e
+			}
+		case "Label":
+			v.Label = d.Text(k)
+			d.Length(k, v.Label, 0, 2047)
+		case "ReturnData":
+			v.ReturnData = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Id != nil, n, "Id")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TargetTrackingMetricStat) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Metric":
+			if e := new(Metric); d.Given(e, k) {
+				v.Metric = e
+			}
+		case "Stat":
+			v.Stat = d.Text(k)
+			d.Length(k, v.Stat, 1, 100)
+		case "Unit":
+			v.Unit = d.Text(k)
+		case "Period":
+			v.Period = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Metric != nil, n, "Metric")
+	d.Require(v.Stat != nil, n, "Stat")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1006,6 +2518,14 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			if e := new(InstanceMaintenancePolicy); d.Given(e, k) {
 				v.InstanceMaintenancePolicy = e
 			}
+		case "AvailabilityZoneDistribution":
+			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
+				v.AvailabilityZoneDistribution = e
+			}
+		case "CapacityReservationSpecification":
+			if e := new(CapacityReservationSpecification); d.Given(e, k) {
+				v.CapacityReservationSpecification = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -1053,11 +2573,63 @@ var valuesLocalStorage = []string{"included", "excluded", "required"}
 
 var valuesLocalStorageType = []string{"hdd", "ssd"}
 
+var valuesMetricStatistic = []string{"Average", "Minimum", "Maximum", "SampleCount", "Sum"}
+
+var valuesMetricType = []string{"ASGAverageCPUUtilization", "ASGAverageNetworkIn", "ASGAverageNetworkOut", "ALBRequestCountPerTarget"}
+
+var valuesPredefinedLoadMetricType = []string{"ASGTotalCPUUtilization", "ASGTotalNetworkIn", "ASGTotalNetworkOut", "ALBTargetGroupRequestCount"}
+
+var valuesPredefinedMetricPairType = []string{"ASGCPUUtilization", "ASGNetworkIn", "ASGNetworkOut", "ALBRequestCount"}
+
+var valuesPredefinedScalingMetricType = []string{"ASGAverageCPUUtilization", "ASGAverageNetworkIn", "ASGAverageNetworkOut", "ALBRequestCountPerTarget"}
+
+var valuesPredictiveScalingMaxCapacityBreachBehavior = []string{"HonorMaxCapacity", "IncreaseMaxCapacity"}
+
+var valuesPredictiveScalingMode = []string{"ForecastAndScale", "ForecastOnly"}
+
+var valuesRefreshStrategy = []string{"Rolling"}
+
+var valuesScaleInProtectedInstances = []string{"Refresh", "Ignore", "Wait"}
+
+var valuesStandbyInstances = []string{"Terminate", "Ignore", "Wait"}
+
+var valuesWarmPoolState = []string{"Stopped", "Running", "Hibernated"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AttachInstancesQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *AttachInstancesQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AttachLoadBalancerTargetGroupsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *AttachLoadBalancerTargetGroupsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AttachTrafficSourcesType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *AttachTrafficSourcesType) Token() (token *string, has bool) { return nil, false }
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AutoScalingGroupNamesType) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *AutoScalingGroupNamesType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CancelInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CancelInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CompleteLifecycleActionType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CompleteLifecycleActionType) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
@@ -1072,10 +2644,58 @@ func (v *CreateLaunchConfigurationType) AsksDryRun() (asked, has bool) { return 
 func (v *CreateLaunchConfigurationType) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateOrUpdateTagsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *CreateOrUpdateTagsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DeleteAutoScalingGroupType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteLifecycleHookType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteLifecycleHookType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeletePolicyType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeletePolicyType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteScheduledActionType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteScheduledActionType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTagsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteTagsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DeleteWarmPoolType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAccountLimitsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeAccountLimitsRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAdjustmentTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeAdjustmentTypesRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAutoScalingInstancesType) AsksDryRun() (asked, has bool) { return false, false }
@@ -1084,10 +2704,138 @@ func (v *DescribeAutoScalingInstancesType) AsksDryRun() (asked, has bool) { retu
 func (v *DescribeAutoScalingInstancesType) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeInstanceRefreshesType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceRefreshesType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLifecycleHookTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLifecycleHookTypesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLifecycleHooksType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLifecycleHooksType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLoadBalancerTargetGroupsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancerTargetGroupsRequest) Token() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLoadBalancersRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancersRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMetricCollectionTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeMetricCollectionTypesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribePoliciesType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribePoliciesType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeScalingActivitiesType) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DescribeScalingActivitiesType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeScalingProcessTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeScalingProcessTypesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeScheduledActionsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeScheduledActionsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTagsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeTagsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTerminationPolicyTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeTerminationPolicyTypesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrafficSourcesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficSourcesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeWarmPoolType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DetachInstancesQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DetachInstancesQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DetachLoadBalancerTargetGroupsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DetachLoadBalancerTargetGroupsType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DetachTrafficSourcesType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DetachTrafficSourcesType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisableMetricsCollectionQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DisableMetricsCollectionQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *EnableMetricsCollectionQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *EnableMetricsCollectionQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *EnterStandbyQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *EnterStandbyQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ExecutePolicyType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ExecutePolicyType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ExitStandbyQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ExitStandbyQuery) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LaunchConfigurationNameType) AsksDryRun() (asked, has bool) { return false, false }
@@ -1102,10 +2850,70 @@ func (v *LaunchConfigurationNamesType) AsksDryRun() (asked, has bool) { return f
 func (v *LaunchConfigurationNamesType) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutLifecycleHookType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutLifecycleHookType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutScalingPolicyType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutScalingPolicyType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutScheduledUpdateGroupActionType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutScheduledUpdateGroupActionType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *PutWarmPoolType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RecordLifecycleActionHeartbeatType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *RecordLifecycleActionHeartbeatType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RollbackInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *RollbackInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ScalingProcessQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ScalingProcessQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetDesiredCapacityType) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *SetDesiredCapacityType) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *SetInstanceHealthQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *SetInstanceHealthQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *SetInstanceProtectionQuery) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *SetInstanceProtectionQuery) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *StartInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TerminateInstanceInAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }

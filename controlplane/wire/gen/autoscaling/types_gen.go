@@ -44,43 +44,87 @@ type ActivityType struct {
 	Activity *Activity `xml:"Activity"`
 }
 
+// AdjustmentType is the structure of that name in the model.
+type AdjustmentType struct {
+	AdjustmentType *string `xml:"AdjustmentType"`
+}
+
+// Alarm is the structure of that name in the model.
+type Alarm struct {
+	AlarmName *string `xml:"AlarmName"`
+	AlarmARN  *string `xml:"AlarmARN"`
+}
+
+// AlarmSpecification is the structure of that name in the model.
+type AlarmSpecification struct {
+	Alarms []string `xml:"Alarms>member"`
+}
+
+// AttachInstancesQuery is the structure of that name in the model.
+type AttachInstancesQuery struct {
+	InstanceIds          []string
+	AutoScalingGroupName *string
+}
+
+// AttachLoadBalancerTargetGroupsResultType is the structure of that name in the model.
+type AttachLoadBalancerTargetGroupsResultType struct {
+}
+
+// AttachLoadBalancerTargetGroupsType is the structure of that name in the model.
+type AttachLoadBalancerTargetGroupsType struct {
+	AutoScalingGroupName *string
+	TargetGroupARNs      []string
+}
+
+// AttachTrafficSourcesResultType is the structure of that name in the model.
+type AttachTrafficSourcesResultType struct {
+}
+
+// AttachTrafficSourcesType is the structure of that name in the model.
+type AttachTrafficSourcesType struct {
+	AutoScalingGroupName *string
+	TrafficSources       []*TrafficSourceIdentifier
+}
+
 // AutoScalingGroup is the structure of that name in the model.
 type AutoScalingGroup struct {
-	AutoScalingGroupName             *string                      `xml:"AutoScalingGroupName"`
-	AutoScalingGroupARN              *string                      `xml:"AutoScalingGroupARN"`
-	LaunchConfigurationName          *string                      `xml:"LaunchConfigurationName"`
-	LaunchTemplate                   *LaunchTemplateSpecification `xml:"LaunchTemplate"`
-	MixedInstancesPolicy             *MixedInstancesPolicy        `xml:"MixedInstancesPolicy"`
-	MinSize                          *int64                       `xml:"MinSize"`
-	MaxSize                          *int64                       `xml:"MaxSize"`
-	DesiredCapacity                  *int64                       `xml:"DesiredCapacity"`
-	PredictedCapacity                *int64                       `xml:"PredictedCapacity"`
-	DefaultCooldown                  *int64                       `xml:"DefaultCooldown"`
-	AvailabilityZones                []string                     `xml:"AvailabilityZones>member"`
-	LoadBalancerNames                []string                     `xml:"LoadBalancerNames>member"`
-	TargetGroupARNs                  []string                     `xml:"TargetGroupARNs>member"`
-	HealthCheckType                  *string                      `xml:"HealthCheckType"`
-	HealthCheckGracePeriod           *int64                       `xml:"HealthCheckGracePeriod"`
-	Instances                        []*Instance                  `xml:"Instances>member"`
-	CreatedTime                      *time.Time                   `xml:"CreatedTime"`
-	SuspendedProcesses               []*SuspendedProcess          `xml:"SuspendedProcesses>member"`
-	PlacementGroup                   *string                      `xml:"PlacementGroup"`
-	VPCZoneIdentifier                *string                      `xml:"VPCZoneIdentifier"`
-	EnabledMetrics                   []*EnabledMetric             `xml:"EnabledMetrics>member"`
-	Status                           *string                      `xml:"Status"`
-	Tags                             []*TagDescription            `xml:"Tags>member"`
-	TerminationPolicies              []string                     `xml:"TerminationPolicies>member"`
-	NewInstancesProtectedFromScaleIn *bool                        `xml:"NewInstancesProtectedFromScaleIn"`
-	ServiceLinkedRoleARN             *string                      `xml:"ServiceLinkedRoleARN"`
-	MaxInstanceLifetime              *int64                       `xml:"MaxInstanceLifetime"`
-	CapacityRebalance                *bool                        `xml:"CapacityRebalance"`
-	WarmPoolConfiguration            *WarmPoolConfiguration       `xml:"WarmPoolConfiguration"`
-	WarmPoolSize                     *int64                       `xml:"WarmPoolSize"`
-	Context                          *string                      `xml:"Context"`
-	DesiredCapacityType              *string                      `xml:"DesiredCapacityType"`
-	DefaultInstanceWarmup            *int64                       `xml:"DefaultInstanceWarmup"`
-	TrafficSources                   []*TrafficSourceIdentifier   `xml:"TrafficSources>member"`
-	InstanceMaintenancePolicy        *InstanceMaintenancePolicy   `xml:"InstanceMaintenancePolicy"`
+	AutoScalingGroupName             *string                           `xml:"AutoScalingGroupName"`
+	AutoScalingGroupARN              *string                           `xml:"AutoScalingGroupARN"`
+	LaunchConfigurationName          *string                           `xml:"LaunchConfigurationName"`
+	LaunchTemplate                   *LaunchTemplateSpecification      `xml:"LaunchTemplate"`
+	MixedInstancesPolicy             *MixedInstancesPolicy             `xml:"MixedInstancesPolicy"`
+	MinSize                          *int64                            `xml:"MinSize"`
+	MaxSize                          *int64                            `xml:"MaxSize"`
+	DesiredCapacity                  *int64                            `xml:"DesiredCapacity"`
+	PredictedCapacity                *int64                            `xml:"PredictedCapacity"`
+	DefaultCooldown                  *int64                            `xml:"DefaultCooldown"`
+	AvailabilityZones                []string                          `xml:"AvailabilityZones>member"`
+	LoadBalancerNames                []string                          `xml:"LoadBalancerNames>member"`
+	TargetGroupARNs                  []string                          `xml:"TargetGroupARNs>member"`
+	HealthCheckType                  *string                           `xml:"HealthCheckType"`
+	HealthCheckGracePeriod           *int64                            `xml:"HealthCheckGracePeriod"`
+	Instances                        []*Instance                       `xml:"Instances>member"`
+	CreatedTime                      *time.Time                        `xml:"CreatedTime"`
+	SuspendedProcesses               []*SuspendedProcess               `xml:"SuspendedProcesses>member"`
+	PlacementGroup                   *string                           `xml:"PlacementGroup"`
+	VPCZoneIdentifier                *string                           `xml:"VPCZoneIdentifier"`
+	EnabledMetrics                   []*EnabledMetric                  `xml:"EnabledMetrics>member"`
+	Status                           *string                           `xml:"Status"`
+	Tags                             []*TagDescription                 `xml:"Tags>member"`
+	TerminationPolicies              []string                          `xml:"TerminationPolicies>member"`
+	NewInstancesProtectedFromScaleIn *bool                             `xml:"NewInstancesProtectedFromScaleIn"`
+	ServiceLinkedRoleARN             *string                           `xml:"ServiceLinkedRoleARN"`
+	MaxInstanceLifetime              *int64                            `xml:"MaxInstanceLifetime"`
+	CapacityRebalance                *bool                             `xml:"CapacityRebalance"`
+	WarmPoolConfiguration            *WarmPoolConfiguration            `xml:"WarmPoolConfiguration"`
+	WarmPoolSize                     *int64                            `xml:"WarmPoolSize"`
+	Context                          *string                           `xml:"Context"`
+	DesiredCapacityType              *string                           `xml:"DesiredCapacityType"`
+	DefaultInstanceWarmup            *int64                            `xml:"DefaultInstanceWarmup"`
+	TrafficSources                   []*TrafficSourceIdentifier        `xml:"TrafficSources>member"`
+	InstanceMaintenancePolicy        *InstanceMaintenancePolicy        `xml:"InstanceMaintenancePolicy"`
+	AvailabilityZoneDistribution     *AvailabilityZoneDistribution     `xml:"AvailabilityZoneDistribution"`
+	CapacityReservationSpecification *CapacityReservationSpecification `xml:"CapacityReservationSpecification"`
 }
 
 // AutoScalingGroupNamesType is the structure of that name in the model.
@@ -117,6 +161,11 @@ type AutoScalingInstancesType struct {
 	NextToken            *string                       `xml:"NextToken"`
 }
 
+// AvailabilityZoneDistribution is the structure of that name in the model.
+type AvailabilityZoneDistribution struct {
+	CapacityDistributionStrategy *string `xml:"CapacityDistributionStrategy"`
+}
+
 // BaselineEbsBandwidthMbpsRequest is the structure of that name in the model.
 type BaselineEbsBandwidthMbpsRequest struct {
 	Min *int64 `xml:"Min"`
@@ -129,6 +178,34 @@ type BlockDeviceMapping struct {
 	DeviceName  *string `xml:"DeviceName"`
 	Ebs         *Ebs    `xml:"Ebs"`
 	NoDevice    *bool   `xml:"NoDevice"`
+}
+
+// CancelInstanceRefreshAnswer is the structure of that name in the model.
+type CancelInstanceRefreshAnswer struct {
+	InstanceRefreshId *string `xml:"InstanceRefreshId"`
+}
+
+// CancelInstanceRefreshType is the structure of that name in the model.
+type CancelInstanceRefreshType struct {
+	AutoScalingGroupName *string
+}
+
+// CapacityReservationSpecification is the structure of that name in the model.
+type CapacityReservationSpecification struct {
+	CapacityReservationPreference *string `xml:"CapacityReservationPreference"`
+}
+
+// CompleteLifecycleActionAnswer is the structure of that name in the model.
+type CompleteLifecycleActionAnswer struct {
+}
+
+// CompleteLifecycleActionType is the structure of that name in the model.
+type CompleteLifecycleActionType struct {
+	LifecycleHookName     *string
+	AutoScalingGroupName  *string
+	LifecycleActionToken  *string
+	LifecycleActionResult *string
+	InstanceId            *string
 }
 
 // CreateAutoScalingGroupType is the structure of that name in the model.
@@ -161,6 +238,8 @@ type CreateAutoScalingGroupType struct {
 	DefaultInstanceWarmup            *int64
 	TrafficSources                   []*TrafficSourceIdentifier
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
+	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
+	CapacityReservationSpecification *CapacityReservationSpecification
 }
 
 // CreateLaunchConfigurationType is the structure of that name in the model.
@@ -186,10 +265,84 @@ type CreateLaunchConfigurationType struct {
 	MetadataOptions              *InstanceMetadataOptions
 }
 
+// CreateOrUpdateTagsType is the structure of that name in the model.
+type CreateOrUpdateTagsType struct {
+	Tags []*Tag
+}
+
+// CustomizedMetricSpecification is the structure of that name in the model.
+type CustomizedMetricSpecification struct {
+	MetricName *string                          `xml:"MetricName"`
+	Namespace  *string                          `xml:"Namespace"`
+	Dimensions []*MetricDimension               `xml:"Dimensions>member"`
+	Statistic  *string                          `xml:"Statistic"`
+	Unit       *string                          `xml:"Unit"`
+	Metrics    []*TargetTrackingMetricDataQuery `xml:"Metrics>member"`
+	Period     *int64                           `xml:"Period"`
+}
+
 // DeleteAutoScalingGroupType is the structure of that name in the model.
 type DeleteAutoScalingGroupType struct {
 	AutoScalingGroupName *string
 	ForceDelete          *bool
+}
+
+// DeleteLifecycleHookAnswer is the structure of that name in the model.
+type DeleteLifecycleHookAnswer struct {
+}
+
+// DeleteLifecycleHookType is the structure of that name in the model.
+type DeleteLifecycleHookType struct {
+	LifecycleHookName    *string
+	AutoScalingGroupName *string
+}
+
+// DeletePolicyType is the structure of that name in the model.
+type DeletePolicyType struct {
+	AutoScalingGroupName *string
+	PolicyName           *string
+}
+
+// DeleteScheduledActionType is the structure of that name in the model.
+type DeleteScheduledActionType struct {
+	AutoScalingGroupName *string
+	ScheduledActionName  *string
+}
+
+// DeleteTagsType is the structure of that name in the model.
+type DeleteTagsType struct {
+	Tags []*Tag
+}
+
+// DeleteWarmPoolAnswer is the structure of that name in the model.
+type DeleteWarmPoolAnswer struct {
+}
+
+// DeleteWarmPoolType is the structure of that name in the model.
+type DeleteWarmPoolType struct {
+	AutoScalingGroupName *string
+	ForceDelete          *bool
+}
+
+// DescribeAccountLimitsAnswer is the structure of that name in the model.
+type DescribeAccountLimitsAnswer struct {
+	MaxNumberOfAutoScalingGroups    *int64 `xml:"MaxNumberOfAutoScalingGroups"`
+	MaxNumberOfLaunchConfigurations *int64 `xml:"MaxNumberOfLaunchConfigurations"`
+	NumberOfAutoScalingGroups       *int64 `xml:"NumberOfAutoScalingGroups"`
+	NumberOfLaunchConfigurations    *int64 `xml:"NumberOfLaunchConfigurations"`
+}
+
+// DescribeAccountLimitsRequest is the structure of that name in the model.
+type DescribeAccountLimitsRequest struct {
+}
+
+// DescribeAdjustmentTypesAnswer is the structure of that name in the model.
+type DescribeAdjustmentTypesAnswer struct {
+	AdjustmentTypes []*AdjustmentType `xml:"AdjustmentTypes>member"`
+}
+
+// DescribeAdjustmentTypesRequest is the structure of that name in the model.
+type DescribeAdjustmentTypesRequest struct {
 }
 
 // DescribeAutoScalingInstancesType is the structure of that name in the model.
@@ -199,6 +352,85 @@ type DescribeAutoScalingInstancesType struct {
 	NextToken   *string
 }
 
+// DescribeInstanceRefreshesAnswer is the structure of that name in the model.
+type DescribeInstanceRefreshesAnswer struct {
+	InstanceRefreshes []*InstanceRefresh `xml:"InstanceRefreshes>member"`
+	NextToken         *string            `xml:"NextToken"`
+}
+
+// DescribeInstanceRefreshesType is the structure of that name in the model.
+type DescribeInstanceRefreshesType struct {
+	AutoScalingGroupName *string
+	InstanceRefreshIds   []string
+	NextToken            *string
+	MaxRecords           *int64
+}
+
+// DescribeLifecycleHookTypesAnswer is the structure of that name in the model.
+type DescribeLifecycleHookTypesAnswer struct {
+	LifecycleHookTypes []string `xml:"LifecycleHookTypes>member"`
+}
+
+// DescribeLifecycleHookTypesRequest is the structure of that name in the model.
+type DescribeLifecycleHookTypesRequest struct {
+}
+
+// DescribeLifecycleHooksAnswer is the structure of that name in the model.
+type DescribeLifecycleHooksAnswer struct {
+	LifecycleHooks []*LifecycleHook `xml:"LifecycleHooks>member"`
+}
+
+// DescribeLifecycleHooksType is the structure of that name in the model.
+type DescribeLifecycleHooksType struct {
+	AutoScalingGroupName *string
+	LifecycleHookNames   []string
+}
+
+// DescribeLoadBalancerTargetGroupsRequest is the structure of that name in the model.
+type DescribeLoadBalancerTargetGroupsRequest struct {
+	AutoScalingGroupName *string
+	NextToken            *string
+	MaxRecords           *int64
+}
+
+// DescribeLoadBalancerTargetGroupsResponse is the structure of that name in the model.
+type DescribeLoadBalancerTargetGroupsResponse struct {
+	LoadBalancerTargetGroups []*LoadBalancerTargetGroupState `xml:"LoadBalancerTargetGroups>member"`
+	NextToken                *string                         `xml:"NextToken"`
+}
+
+// DescribeLoadBalancersRequest is the structure of that name in the model.
+type DescribeLoadBalancersRequest struct {
+	AutoScalingGroupName *string
+	NextToken            *string
+	MaxRecords           *int64
+}
+
+// DescribeLoadBalancersResponse is the structure of that name in the model.
+type DescribeLoadBalancersResponse struct {
+	LoadBalancers []*LoadBalancerState `xml:"LoadBalancers>member"`
+	NextToken     *string              `xml:"NextToken"`
+}
+
+// DescribeMetricCollectionTypesAnswer is the structure of that name in the model.
+type DescribeMetricCollectionTypesAnswer struct {
+	Metrics       []*MetricCollectionType  `xml:"Metrics>member"`
+	Granularities []*MetricGranularityType `xml:"Granularities>member"`
+}
+
+// DescribeMetricCollectionTypesRequest is the structure of that name in the model.
+type DescribeMetricCollectionTypesRequest struct {
+}
+
+// DescribePoliciesType is the structure of that name in the model.
+type DescribePoliciesType struct {
+	AutoScalingGroupName *string
+	PolicyNames          []string
+	PolicyTypes          []string
+	NextToken            *string
+	MaxRecords           *int64
+}
+
 // DescribeScalingActivitiesType is the structure of that name in the model.
 type DescribeScalingActivitiesType struct {
 	ActivityIds          []string
@@ -206,6 +438,108 @@ type DescribeScalingActivitiesType struct {
 	IncludeDeletedGroups *bool
 	MaxRecords           *int64
 	NextToken            *string
+}
+
+// DescribeScalingProcessTypesRequest is the structure of that name in the model.
+type DescribeScalingProcessTypesRequest struct {
+}
+
+// DescribeScheduledActionsType is the structure of that name in the model.
+type DescribeScheduledActionsType struct {
+	AutoScalingGroupName *string
+	ScheduledActionNames []string
+	StartTime            *time.Time
+	EndTime              *time.Time
+	NextToken            *string
+	MaxRecords           *int64
+}
+
+// DescribeTagsType is the structure of that name in the model.
+type DescribeTagsType struct {
+	Filters    []*Filter
+	NextToken  *string
+	MaxRecords *int64
+}
+
+// DescribeTerminationPolicyTypesAnswer is the structure of that name in the model.
+type DescribeTerminationPolicyTypesAnswer struct {
+	TerminationPolicyTypes []string `xml:"TerminationPolicyTypes>member"`
+}
+
+// DescribeTerminationPolicyTypesRequest is the structure of that name in the model.
+type DescribeTerminationPolicyTypesRequest struct {
+}
+
+// DescribeTrafficSourcesRequest is the structure of that name in the model.
+type DescribeTrafficSourcesRequest struct {
+	AutoScalingGroupName *string
+	TrafficSourceType    *string
+	NextToken            *string
+	MaxRecords           *int64
+}
+
+// DescribeTrafficSourcesResponse is the structure of that name in the model.
+type DescribeTrafficSourcesResponse struct {
+	TrafficSources []*TrafficSourceState `xml:"TrafficSources>member"`
+	NextToken      *string               `xml:"NextToken"`
+}
+
+// DescribeWarmPoolAnswer is the structure of that name in the model.
+type DescribeWarmPoolAnswer struct {
+	WarmPoolConfiguration *WarmPoolConfiguration `xml:"WarmPoolConfiguration"`
+	Instances             []*Instance            `xml:"Instances>member"`
+	NextToken             *string                `xml:"NextToken"`
+}
+
+// DescribeWarmPoolType is the structure of that name in the model.
+type DescribeWarmPoolType struct {
+	AutoScalingGroupName *string
+	MaxRecords           *int64
+	NextToken            *string
+}
+
+// DesiredConfiguration is the structure of that name in the model.
+type DesiredConfiguration struct {
+	LaunchTemplate       *LaunchTemplateSpecification `xml:"LaunchTemplate"`
+	MixedInstancesPolicy *MixedInstancesPolicy        `xml:"MixedInstancesPolicy"`
+}
+
+// DetachInstancesAnswer is the structure of that name in the model.
+type DetachInstancesAnswer struct {
+	Activities []*Activity `xml:"Activities>member"`
+}
+
+// DetachInstancesQuery is the structure of that name in the model.
+type DetachInstancesQuery struct {
+	InstanceIds                    []string
+	AutoScalingGroupName           *string
+	ShouldDecrementDesiredCapacity *bool
+}
+
+// DetachLoadBalancerTargetGroupsResultType is the structure of that name in the model.
+type DetachLoadBalancerTargetGroupsResultType struct {
+}
+
+// DetachLoadBalancerTargetGroupsType is the structure of that name in the model.
+type DetachLoadBalancerTargetGroupsType struct {
+	AutoScalingGroupName *string
+	TargetGroupARNs      []string
+}
+
+// DetachTrafficSourcesResultType is the structure of that name in the model.
+type DetachTrafficSourcesResultType struct {
+}
+
+// DetachTrafficSourcesType is the structure of that name in the model.
+type DetachTrafficSourcesType struct {
+	AutoScalingGroupName *string
+	TrafficSources       []*TrafficSourceIdentifier
+}
+
+// DisableMetricsCollectionQuery is the structure of that name in the model.
+type DisableMetricsCollectionQuery struct {
+	AutoScalingGroupName *string
+	Metrics              []string
 }
 
 // Ebs is the structure of that name in the model.
@@ -219,10 +553,49 @@ type Ebs struct {
 	Throughput          *int64  `xml:"Throughput"`
 }
 
+// EnableMetricsCollectionQuery is the structure of that name in the model.
+type EnableMetricsCollectionQuery struct {
+	AutoScalingGroupName *string
+	Metrics              []string
+	Granularity          *string
+}
+
 // EnabledMetric is the structure of that name in the model.
 type EnabledMetric struct {
 	Metric      *string `xml:"Metric"`
 	Granularity *string `xml:"Granularity"`
+}
+
+// EnterStandbyAnswer is the structure of that name in the model.
+type EnterStandbyAnswer struct {
+	Activities []*Activity `xml:"Activities>member"`
+}
+
+// EnterStandbyQuery is the structure of that name in the model.
+type EnterStandbyQuery struct {
+	InstanceIds                    []string
+	AutoScalingGroupName           *string
+	ShouldDecrementDesiredCapacity *bool
+}
+
+// ExecutePolicyType is the structure of that name in the model.
+type ExecutePolicyType struct {
+	AutoScalingGroupName *string
+	PolicyName           *string
+	HonorCooldown        *bool
+	MetricValue          *float64
+	BreachThreshold      *float64
+}
+
+// ExitStandbyAnswer is the structure of that name in the model.
+type ExitStandbyAnswer struct {
+	Activities []*Activity `xml:"Activities>member"`
+}
+
+// ExitStandbyQuery is the structure of that name in the model.
+type ExitStandbyQuery struct {
+	InstanceIds          []string
+	AutoScalingGroupName *string
 }
 
 // Filter is the structure of that name in the model.
@@ -260,6 +633,40 @@ type InstanceMetadataOptions struct {
 // InstanceMonitoring is the structure of that name in the model.
 type InstanceMonitoring struct {
 	Enabled *bool `xml:"Enabled"`
+}
+
+// InstanceRefresh is the structure of that name in the model.
+type InstanceRefresh struct {
+	InstanceRefreshId    *string                         `xml:"InstanceRefreshId"`
+	AutoScalingGroupName *string                         `xml:"AutoScalingGroupName"`
+	Status               *string                         `xml:"Status"`
+	StatusReason         *string                         `xml:"StatusReason"`
+	StartTime            *time.Time                      `xml:"StartTime"`
+	EndTime              *time.Time                      `xml:"EndTime"`
+	PercentageComplete   *int64                          `xml:"PercentageComplete"`
+	InstancesToUpdate    *int64                          `xml:"InstancesToUpdate"`
+	ProgressDetails      *InstanceRefreshProgressDetails `xml:"ProgressDetails"`
+	Preferences          *RefreshPreferences             `xml:"Preferences"`
+	DesiredConfiguration *DesiredConfiguration           `xml:"DesiredConfiguration"`
+	RollbackDetails      *RollbackDetails                `xml:"RollbackDetails"`
+}
+
+// InstanceRefreshLivePoolProgress is the structure of that name in the model.
+type InstanceRefreshLivePoolProgress struct {
+	PercentageComplete *int64 `xml:"PercentageComplete"`
+	InstancesToUpdate  *int64 `xml:"InstancesToUpdate"`
+}
+
+// InstanceRefreshProgressDetails is the structure of that name in the model.
+type InstanceRefreshProgressDetails struct {
+	LivePoolProgress *InstanceRefreshLivePoolProgress `xml:"LivePoolProgress"`
+	WarmPoolProgress *InstanceRefreshWarmPoolProgress `xml:"WarmPoolProgress"`
+}
+
+// InstanceRefreshWarmPoolProgress is the structure of that name in the model.
+type InstanceRefreshWarmPoolProgress struct {
+	PercentageComplete *int64 `xml:"PercentageComplete"`
+	InstancesToUpdate  *int64 `xml:"InstancesToUpdate"`
 }
 
 // InstanceRequirements is the structure of that name in the model.
@@ -368,6 +775,19 @@ type LaunchTemplateSpecification struct {
 	Version            *string `xml:"Version"`
 }
 
+// LifecycleHook is the structure of that name in the model.
+type LifecycleHook struct {
+	LifecycleHookName     *string `xml:"LifecycleHookName"`
+	AutoScalingGroupName  *string `xml:"AutoScalingGroupName"`
+	LifecycleTransition   *string `xml:"LifecycleTransition"`
+	NotificationTargetARN *string `xml:"NotificationTargetARN"`
+	RoleARN               *string `xml:"RoleARN"`
+	NotificationMetadata  *string `xml:"NotificationMetadata"`
+	HeartbeatTimeout      *int64  `xml:"HeartbeatTimeout"`
+	GlobalTimeout         *int64  `xml:"GlobalTimeout"`
+	DefaultResult         *string `xml:"DefaultResult"`
+}
+
 // LifecycleHookSpecification is the structure of that name in the model.
 type LifecycleHookSpecification struct {
 	LifecycleHookName     *string
@@ -377,6 +797,18 @@ type LifecycleHookSpecification struct {
 	DefaultResult         *string
 	NotificationTargetARN *string
 	RoleARN               *string
+}
+
+// LoadBalancerState is the structure of that name in the model.
+type LoadBalancerState struct {
+	LoadBalancerName *string `xml:"LoadBalancerName"`
+	State            *string `xml:"State"`
+}
+
+// LoadBalancerTargetGroupState is the structure of that name in the model.
+type LoadBalancerTargetGroupState struct {
+	LoadBalancerTargetGroupARN *string `xml:"LoadBalancerTargetGroupARN"`
+	State                      *string `xml:"State"`
 }
 
 // MemoryGiBPerVCpuRequest is the structure of that name in the model.
@@ -389,6 +821,45 @@ type MemoryGiBPerVCpuRequest struct {
 type MemoryMiBRequest struct {
 	Min *int64 `xml:"Min"`
 	Max *int64 `xml:"Max"`
+}
+
+// Metric is the structure of that name in the model.
+type Metric struct {
+	Namespace  *string            `xml:"Namespace"`
+	MetricName *string            `xml:"MetricName"`
+	Dimensions []*MetricDimension `xml:"Dimensions>member"`
+}
+
+// MetricCollectionType is the structure of that name in the model.
+type MetricCollectionType struct {
+	Metric *string `xml:"Metric"`
+}
+
+// MetricDataQuery is the structure of that name in the model.
+type MetricDataQuery struct {
+	Id         *string     `xml:"Id"`
+	Expression *string     `xml:"Expression"`
+	MetricStat *MetricStat `xml:"MetricStat"`
+	Label      *string     `xml:"Label"`
+	ReturnData *bool       `xml:"ReturnData"`
+}
+
+// MetricDimension is the structure of that name in the model.
+type MetricDimension struct {
+	Name  *string `xml:"Name"`
+	Value *string `xml:"Value"`
+}
+
+// MetricGranularityType is the structure of that name in the model.
+type MetricGranularityType struct {
+	Granularity *string `xml:"Granularity"`
+}
+
+// MetricStat is the structure of that name in the model.
+type MetricStat struct {
+	Metric *Metric `xml:"Metric"`
+	Stat   *string `xml:"Stat"`
+	Unit   *string `xml:"Unit"`
 }
 
 // MixedInstancesPolicy is the structure of that name in the model.
@@ -409,11 +880,283 @@ type NetworkInterfaceCountRequest struct {
 	Max *int64 `xml:"Max"`
 }
 
+// PoliciesType is the structure of that name in the model.
+type PoliciesType struct {
+	ScalingPolicies []*ScalingPolicy `xml:"ScalingPolicies>member"`
+	NextToken       *string          `xml:"NextToken"`
+}
+
+// PolicyARNType is the structure of that name in the model.
+type PolicyARNType struct {
+	PolicyARN *string  `xml:"PolicyARN"`
+	Alarms    []*Alarm `xml:"Alarms>member"`
+}
+
+// PredefinedMetricSpecification is the structure of that name in the model.
+type PredefinedMetricSpecification struct {
+	PredefinedMetricType *string `xml:"PredefinedMetricType"`
+	ResourceLabel        *string `xml:"ResourceLabel"`
+}
+
+// PredictiveScalingConfiguration is the structure of that name in the model.
+type PredictiveScalingConfiguration struct {
+	MetricSpecifications      []*PredictiveScalingMetricSpecification `xml:"MetricSpecifications>member"`
+	Mode                      *string                                 `xml:"Mode"`
+	SchedulingBufferTime      *int64                                  `xml:"SchedulingBufferTime"`
+	MaxCapacityBreachBehavior *string                                 `xml:"MaxCapacityBreachBehavior"`
+	MaxCapacityBuffer         *int64                                  `xml:"MaxCapacityBuffer"`
+}
+
+// PredictiveScalingCustomizedCapacityMetric is the structure of that name in the model.
+type PredictiveScalingCustomizedCapacityMetric struct {
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+}
+
+// PredictiveScalingCustomizedLoadMetric is the structure of that name in the model.
+type PredictiveScalingCustomizedLoadMetric struct {
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+}
+
+// PredictiveScalingCustomizedScalingMetric is the structure of that name in the model.
+type PredictiveScalingCustomizedScalingMetric struct {
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+}
+
+// PredictiveScalingMetricSpecification is the structure of that name in the model.
+type PredictiveScalingMetricSpecification struct {
+	TargetValue                           *float64                                   `xml:"TargetValue"`
+	PredefinedMetricPairSpecification     *PredictiveScalingPredefinedMetricPair     `xml:"PredefinedMetricPairSpecification"`
+	PredefinedScalingMetricSpecification  *PredictiveScalingPredefinedScalingMetric  `xml:"PredefinedScalingMetricSpecification"`
+	PredefinedLoadMetricSpecification     *PredictiveScalingPredefinedLoadMetric     `xml:"PredefinedLoadMetricSpecification"`
+	CustomizedScalingMetricSpecification  *PredictiveScalingCustomizedScalingMetric  `xml:"CustomizedScalingMetricSpecification"`
+	CustomizedLoadMetricSpecification     *PredictiveScalingCustomizedLoadMetric     `xml:"CustomizedLoadMetricSpecification"`
+	CustomizedCapacityMetricSpecification *PredictiveScalingCustomizedCapacityMetric `xml:"CustomizedCapacityMetricSpecification"`
+}
+
+// PredictiveScalingPredefinedLoadMetric is the structure of that name in the model.
+type PredictiveScalingPredefinedLoadMetric struct {
+	PredefinedMetricType *string `xml:"PredefinedMetricType"`
+	ResourceLabel        *string `xml:"ResourceLabel"`
+}
+
+// PredictiveScalingPredefinedMetricPair is the structure of that name in the model.
+type PredictiveScalingPredefinedMetricPair struct {
+	PredefinedMetricType *string `xml:"PredefinedMetricType"`
+	ResourceLabel        *string `xml:"ResourceLabel"`
+}
+
+// PredictiveScalingPredefinedScalingMetric is the structure of that name in the model.
+type PredictiveScalingPredefinedScalingMetric struct {
+	PredefinedMetricType *string `xml:"PredefinedMetricType"`
+	ResourceLabel        *string `xml:"ResourceLabel"`
+}
+
+// ProcessType is the structure of that name in the model.
+type ProcessType struct {
+	ProcessName *string `xml:"ProcessName"`
+}
+
+// ProcessesType is the structure of that name in the model.
+type ProcessesType struct {
+	Processes []*ProcessType `xml:"Processes>member"`
+}
+
+// PutLifecycleHookAnswer is the structure of that name in the model.
+type PutLifecycleHookAnswer struct {
+}
+
+// PutLifecycleHookType is the structure of that name in the model.
+type PutLifecycleHookType struct {
+	LifecycleHookName     *string
+	AutoScalingGroupName  *string
+	LifecycleTransition   *string
+	RoleARN               *string
+	NotificationTargetARN *string
+	NotificationMetadata  *string
+	HeartbeatTimeout      *int64
+	DefaultResult         *string
+}
+
+// PutScalingPolicyType is the structure of that name in the model.
+type PutScalingPolicyType struct {
+	AutoScalingGroupName           *string
+	PolicyName                     *string
+	PolicyType                     *string
+	AdjustmentType                 *string
+	MinAdjustmentStep              *int64
+	MinAdjustmentMagnitude         *int64
+	ScalingAdjustment              *int64
+	Cooldown                       *int64
+	MetricAggregationType          *string
+	StepAdjustments                []*StepAdjustment
+	EstimatedInstanceWarmup        *int64
+	TargetTrackingConfiguration    *TargetTrackingConfiguration
+	Enabled                        *bool
+	PredictiveScalingConfiguration *PredictiveScalingConfiguration
+}
+
+// PutScheduledUpdateGroupActionType is the structure of that name in the model.
+type PutScheduledUpdateGroupActionType struct {
+	AutoScalingGroupName *string
+	ScheduledActionName  *string
+	Time                 *time.Time
+	StartTime            *time.Time
+	EndTime              *time.Time
+	Recurrence           *string
+	MinSize              *int64
+	MaxSize              *int64
+	DesiredCapacity      *int64
+	TimeZone             *string
+}
+
+// PutWarmPoolAnswer is the structure of that name in the model.
+type PutWarmPoolAnswer struct {
+}
+
+// PutWarmPoolType is the structure of that name in the model.
+type PutWarmPoolType struct {
+	AutoScalingGroupName     *string
+	MaxGroupPreparedCapacity *int64
+	MinSize                  *int64
+	PoolState                *string
+	InstanceReusePolicy      *InstanceReusePolicy
+}
+
+// RecordLifecycleActionHeartbeatAnswer is the structure of that name in the model.
+type RecordLifecycleActionHeartbeatAnswer struct {
+}
+
+// RecordLifecycleActionHeartbeatType is the structure of that name in the model.
+type RecordLifecycleActionHeartbeatType struct {
+	LifecycleHookName    *string
+	AutoScalingGroupName *string
+	LifecycleActionToken *string
+	InstanceId           *string
+}
+
+// RefreshPreferences is the structure of that name in the model.
+type RefreshPreferences struct {
+	MinHealthyPercentage      *int64              `xml:"MinHealthyPercentage"`
+	InstanceWarmup            *int64              `xml:"InstanceWarmup"`
+	CheckpointPercentages     []int64             `xml:"CheckpointPercentages>member"`
+	CheckpointDelay           *int64              `xml:"CheckpointDelay"`
+	SkipMatching              *bool               `xml:"SkipMatching"`
+	AutoRollback              *bool               `xml:"AutoRollback"`
+	ScaleInProtectedInstances *string             `xml:"ScaleInProtectedInstances"`
+	StandbyInstances          *string             `xml:"StandbyInstances"`
+	AlarmSpecification        *AlarmSpecification `xml:"AlarmSpecification"`
+	MaxHealthyPercentage      *int64              `xml:"MaxHealthyPercentage"`
+}
+
+// RollbackDetails is the structure of that name in the model.
+type RollbackDetails struct {
+	RollbackReason               *string                         `xml:"RollbackReason"`
+	RollbackStartTime            *time.Time                      `xml:"RollbackStartTime"`
+	PercentageCompleteOnRollback *int64                          `xml:"PercentageCompleteOnRollback"`
+	InstancesToUpdateOnRollback  *int64                          `xml:"InstancesToUpdateOnRollback"`
+	ProgressDetailsOnRollback    *InstanceRefreshProgressDetails `xml:"ProgressDetailsOnRollback"`
+}
+
+// RollbackInstanceRefreshAnswer is the structure of that name in the model.
+type RollbackInstanceRefreshAnswer struct {
+	InstanceRefreshId *string `xml:"InstanceRefreshId"`
+}
+
+// RollbackInstanceRefreshType is the structure of that name in the model.
+type RollbackInstanceRefreshType struct {
+	AutoScalingGroupName *string
+}
+
+// ScalingPolicy is the structure of that name in the model.
+type ScalingPolicy struct {
+	AutoScalingGroupName           *string                         `xml:"AutoScalingGroupName"`
+	PolicyName                     *string                         `xml:"PolicyName"`
+	PolicyARN                      *string                         `xml:"PolicyARN"`
+	PolicyType                     *string                         `xml:"PolicyType"`
+	AdjustmentType                 *string                         `xml:"AdjustmentType"`
+	MinAdjustmentStep              *int64                          `xml:"MinAdjustmentStep"`
+	MinAdjustmentMagnitude         *int64                          `xml:"MinAdjustmentMagnitude"`
+	ScalingAdjustment              *int64                          `xml:"ScalingAdjustment"`
+	Cooldown                       *int64                          `xml:"Cooldown"`
+	StepAdjustments                []*StepAdjustment               `xml:"StepAdjustments>member"`
+	MetricAggregationType          *string                         `xml:"MetricAggregationType"`
+	EstimatedInstanceWarmup        *int64                          `xml:"EstimatedInstanceWarmup"`
+	Alarms                         []*Alarm                        `xml:"Alarms>member"`
+	TargetTrackingConfiguration    *TargetTrackingConfiguration    `xml:"TargetTrackingConfiguration"`
+	Enabled                        *bool                           `xml:"Enabled"`
+	PredictiveScalingConfiguration *PredictiveScalingConfiguration `xml:"PredictiveScalingConfiguration"`
+}
+
+// ScalingProcessQuery is the structure of that name in the model.
+type ScalingProcessQuery struct {
+	AutoScalingGroupName *string
+	ScalingProcesses     []string
+}
+
+// ScheduledActionsType is the structure of that name in the model.
+type ScheduledActionsType struct {
+	ScheduledUpdateGroupActions []*ScheduledUpdateGroupAction `xml:"ScheduledUpdateGroupActions>member"`
+	NextToken                   *string                       `xml:"NextToken"`
+}
+
+// ScheduledUpdateGroupAction is the structure of that name in the model.
+type ScheduledUpdateGroupAction struct {
+	AutoScalingGroupName *string    `xml:"AutoScalingGroupName"`
+	ScheduledActionName  *string    `xml:"ScheduledActionName"`
+	ScheduledActionARN   *string    `xml:"ScheduledActionARN"`
+	Time                 *time.Time `xml:"Time"`
+	StartTime            *time.Time `xml:"StartTime"`
+	EndTime              *time.Time `xml:"EndTime"`
+	Recurrence           *string    `xml:"Recurrence"`
+	MinSize              *int64     `xml:"MinSize"`
+	MaxSize              *int64     `xml:"MaxSize"`
+	DesiredCapacity      *int64     `xml:"DesiredCapacity"`
+	TimeZone             *string    `xml:"TimeZone"`
+}
+
 // SetDesiredCapacityType is the structure of that name in the model.
 type SetDesiredCapacityType struct {
 	AutoScalingGroupName *string
 	DesiredCapacity      *int64
 	HonorCooldown        *bool
+}
+
+// SetInstanceHealthQuery is the structure of that name in the model.
+type SetInstanceHealthQuery struct {
+	InstanceId               *string
+	HealthStatus             *string
+	ShouldRespectGracePeriod *bool
+}
+
+// SetInstanceProtectionAnswer is the structure of that name in the model.
+type SetInstanceProtectionAnswer struct {
+}
+
+// SetInstanceProtectionQuery is the structure of that name in the model.
+type SetInstanceProtectionQuery struct {
+	InstanceIds          []string
+	AutoScalingGroupName *string
+	ProtectedFromScaleIn *bool
+}
+
+// StartInstanceRefreshAnswer is the structure of that name in the model.
+type StartInstanceRefreshAnswer struct {
+	InstanceRefreshId *string `xml:"InstanceRefreshId"`
+}
+
+// StartInstanceRefreshType is the structure of that name in the model.
+type StartInstanceRefreshType struct {
+	AutoScalingGroupName *string
+	Strategy             *string
+	DesiredConfiguration *DesiredConfiguration
+	Preferences          *RefreshPreferences
+}
+
+// StepAdjustment is the structure of that name in the model.
+type StepAdjustment struct {
+	MetricIntervalLowerBound *float64 `xml:"MetricIntervalLowerBound"`
+	MetricIntervalUpperBound *float64 `xml:"MetricIntervalUpperBound"`
+	ScalingAdjustment        *int64   `xml:"ScalingAdjustment"`
 }
 
 // SuspendedProcess is the structure of that name in the model.
@@ -440,6 +1183,37 @@ type TagDescription struct {
 	PropagateAtLaunch *bool   `xml:"PropagateAtLaunch"`
 }
 
+// TagsType is the structure of that name in the model.
+type TagsType struct {
+	Tags      []*TagDescription `xml:"Tags>member"`
+	NextToken *string           `xml:"NextToken"`
+}
+
+// TargetTrackingConfiguration is the structure of that name in the model.
+type TargetTrackingConfiguration struct {
+	PredefinedMetricSpecification *PredefinedMetricSpecification `xml:"PredefinedMetricSpecification"`
+	CustomizedMetricSpecification *CustomizedMetricSpecification `xml:"CustomizedMetricSpecification"`
+	TargetValue                   *float64                       `xml:"TargetValue"`
+	DisableScaleIn                *bool                          `xml:"DisableScaleIn"`
+}
+
+// TargetTrackingMetricDataQuery is the structure of that name in the model.
+type TargetTrackingMetricDataQuery struct {
+	Id         *string                   `xml:"Id"`
+	Expression *string                   `xml:"Expression"`
+	MetricStat *TargetTrackingMetricStat `xml:"MetricStat"`
+	Label      *string                   `xml:"Label"`
+	ReturnData *bool                     `xml:"ReturnData"`
+}
+
+// TargetTrackingMetricStat is the structure of that name in the model.
+type TargetTrackingMetricStat struct {
+	Metric *Metric `xml:"Metric"`
+	Stat   *string `xml:"Stat"`
+	Unit   *string `xml:"Unit"`
+	Period *int64  `xml:"Period"`
+}
+
 // TerminateInstanceInAutoScalingGroupType is the structure of that name in the model.
 type TerminateInstanceInAutoScalingGroupType struct {
 	InstanceId                     *string
@@ -456,6 +1230,14 @@ type TotalLocalStorageGBRequest struct {
 type TrafficSourceIdentifier struct {
 	Identifier *string `xml:"Identifier"`
 	Type       *string `xml:"Type"`
+}
+
+// TrafficSourceState is the structure of that name in the model.
+type TrafficSourceState struct {
+	TrafficSource *string `xml:"TrafficSource"`
+	State         *string `xml:"State"`
+	Identifier    *string `xml:"Identifier"`
+	Type          *string `xml:"Type"`
 }
 
 // UpdateAutoScalingGroupType is the structure of that name in the model.
@@ -482,6 +1264,8 @@ type UpdateAutoScalingGroupType struct {
 	DesiredCapacityType              *string
 	DefaultInstanceWarmup            *int64
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
+	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
+	CapacityReservationSpecification *CapacityReservationSpecification
 }
 
 // VCpuCountRequest is the structure of that name in the model.
@@ -499,11 +1283,17 @@ type WarmPoolConfiguration struct {
 	InstanceReusePolicy      *InstanceReusePolicy `xml:"InstanceReusePolicy"`
 }
 
+// AttachInstancesResult is the answer to AttachInstances, which says no more than that it succeeded.
+type AttachInstancesResult struct{}
+
 // CreateAutoScalingGroupResult is the answer to CreateAutoScalingGroup, which says no more than that it succeeded.
 type CreateAutoScalingGroupResult struct{}
 
 // CreateLaunchConfigurationResult is the answer to CreateLaunchConfiguration, which says no more than that it succeeded.
 type CreateLaunchConfigurationResult struct{}
+
+// CreateOrUpdateTagsResult is the answer to CreateOrUpdateTags, which says no more than that it succeeded.
+type CreateOrUpdateTagsResult struct{}
 
 // DeleteAutoScalingGroupResult is the answer to DeleteAutoScalingGroup, which says no more than that it succeeded.
 type DeleteAutoScalingGroupResult struct{}
@@ -511,8 +1301,38 @@ type DeleteAutoScalingGroupResult struct{}
 // DeleteLaunchConfigurationResult is the answer to DeleteLaunchConfiguration, which says no more than that it succeeded.
 type DeleteLaunchConfigurationResult struct{}
 
+// DeletePolicyResult is the answer to DeletePolicy, which says no more than that it succeeded.
+type DeletePolicyResult struct{}
+
+// DeleteScheduledActionResult is the answer to DeleteScheduledAction, which says no more than that it succeeded.
+type DeleteScheduledActionResult struct{}
+
+// DeleteTagsResult is the answer to DeleteTags, which says no more than that it succeeded.
+type DeleteTagsResult struct{}
+
+// DisableMetricsCollectionResult is the answer to DisableMetricsCollection, which says no more than that it succeeded.
+type DisableMetricsCollectionResult struct{}
+
+// EnableMetricsCollectionResult is the answer to EnableMetricsCollection, which says no more than that it succeeded.
+type EnableMetricsCollectionResult struct{}
+
+// ExecutePolicyResult is the answer to ExecutePolicy, which says no more than that it succeeded.
+type ExecutePolicyResult struct{}
+
+// PutScheduledUpdateGroupActionResult is the answer to PutScheduledUpdateGroupAction, which says no more than that it succeeded.
+type PutScheduledUpdateGroupActionResult struct{}
+
+// ResumeProcessesResult is the answer to ResumeProcesses, which says no more than that it succeeded.
+type ResumeProcessesResult struct{}
+
 // SetDesiredCapacityResult is the answer to SetDesiredCapacity, which says no more than that it succeeded.
 type SetDesiredCapacityResult struct{}
+
+// SetInstanceHealthResult is the answer to SetInstanceHealth, which says no more than that it succeeded.
+type SetInstanceHealthResult struct{}
+
+// SuspendProcessesResult is the answer to SuspendProcesses, which says no more than that it succeeded.
+type SuspendProcessesResult struct{}
 
 // UpdateAutoScalingGroupResult is the answer to UpdateAutoScalingGroup, which says no more than that it succeeded.
 type UpdateAutoScalingGroupResult struct{}

@@ -492,6 +492,34 @@ func (v *DescribeAccountLimitsInput) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LoadBalancerArn":
+			v.LoadBalancerArn = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LoadBalancerArn != nil, n, "LoadBalancerArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeListenerAttributesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ListenerArn":
+			v.ListenerArn = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ListenerArn != nil, n, "ListenerArn")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeListenerCertificatesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -821,6 +849,21 @@ func (v *HttpRequestMethodConditionConfig) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ListenerAttribute) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LoadBalancerAttribute) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -850,6 +893,27 @@ func (v *Matcher) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyListenerAttributesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ListenerArn":
+			v.ListenerArn = d.Text(k)
+		case "Attributes":
+			v.Attributes = []*ListenerAttribute{}
+			for _, k := range d.Items(k, "member") {
+				e := new(ListenerAttribute)
+				e.DecodeQuery(d, k)
+				v.Attributes = append(v.Attributes, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ListenerArn != nil, n, "ListenerArn")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1548,6 +1612,18 @@ func (v *DescribeAccountLimitsInput) AsksDryRun() (asked, has bool) { return fal
 func (v *DescribeAccountLimitsInput) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeCapacityReservationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeCapacityReservationRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeListenerAttributesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *DescribeListenerAttributesRequest) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeListenerCertificatesInput) AsksDryRun() (asked, has bool) { return false, false }
 
 // Token returns the client token, and whether the action has such a parameter.
@@ -1606,6 +1682,12 @@ func (v *DescribeTargetHealthInput) AsksDryRun() (asked, has bool) { return fals
 
 // Token returns the client token, and whether the action has such a parameter.
 func (v *DescribeTargetHealthInput) Token() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyListenerAttributesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Token returns the client token, and whether the action has such a parameter.
+func (v *ModifyListenerAttributesRequest) Token() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyListenerInput) AsksDryRun() (asked, has bool) { return false, false }

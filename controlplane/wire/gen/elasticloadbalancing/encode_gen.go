@@ -303,6 +303,32 @@ func (v *DescribeAccountLimitsOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeCapacityReservationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<LastModifiedTime>", v.LastModifiedTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeListenerAttributesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Attributes != nil {
+		b = append(b, "<Attributes>"...)
+		for _, e := range v.Attributes {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Attributes>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeListenerCertificatesOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -611,6 +637,16 @@ func (v *Listener) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ListenerAttribute) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Key>", v.Key)
+	b = xmlenc.String(b, "<Value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *LoadBalancer) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -689,6 +725,23 @@ func (v *Matcher) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<HttpCode>", v.HttpCode)
 	b = xmlenc.String(b, "<GrpcCode>", v.GrpcCode)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyListenerAttributesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Attributes != nil {
+		b = append(b, "<Attributes>"...)
+		for _, e := range v.Attributes {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Attributes>"...)
+	}
 	return b
 }
 

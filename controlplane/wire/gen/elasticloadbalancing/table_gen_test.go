@@ -83,6 +83,15 @@ var table = wiretest.Table{
 	"DeleteListener": func() (query.Decodable, protocol.Output) {
 		return new(elasticloadbalancing.DeleteListenerInput), new(elasticloadbalancing.DeleteListenerOutput)
 	},
+	"DescribeListenerAttributes": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.DescribeListenerAttributesRequest), new(elasticloadbalancing.DescribeListenerAttributesResult)
+	},
+	"ModifyListenerAttributes": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.ModifyListenerAttributesRequest), new(elasticloadbalancing.ModifyListenerAttributesResult)
+	},
+	"DescribeCapacityReservation": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.DescribeCapacityReservationRequest), new(elasticloadbalancing.DescribeCapacityReservationResult)
+	},
 	"DescribeListenerCertificates": func() (query.Decodable, protocol.Output) {
 		return new(elasticloadbalancing.DescribeListenerCertificatesInput), new(elasticloadbalancing.DescribeListenerCertificatesOutput)
 	},

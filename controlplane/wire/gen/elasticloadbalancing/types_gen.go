@@ -226,6 +226,26 @@ type DescribeAccountLimitsOutput struct {
 	NextMarker *string  `xml:"NextMarker"`
 }
 
+// DescribeCapacityReservationRequest is the structure of that name in the model.
+type DescribeCapacityReservationRequest struct {
+	LoadBalancerArn *string
+}
+
+// DescribeCapacityReservationResult is the structure of that name in the model.
+type DescribeCapacityReservationResult struct {
+	LastModifiedTime *time.Time `xml:"LastModifiedTime"`
+}
+
+// DescribeListenerAttributesRequest is the structure of that name in the model.
+type DescribeListenerAttributesRequest struct {
+	ListenerArn *string
+}
+
+// DescribeListenerAttributesResult is the structure of that name in the model.
+type DescribeListenerAttributesResult struct {
+	Attributes []*ListenerAttribute `xml:"Attributes>member"`
+}
+
 // DescribeListenerCertificatesInput is the structure of that name in the model.
 type DescribeListenerCertificatesInput struct {
 	ListenerArn *string
@@ -400,6 +420,12 @@ type Listener struct {
 	MutualAuthentication *MutualAuthenticationAttributes `xml:"MutualAuthentication"`
 }
 
+// ListenerAttribute is the structure of that name in the model.
+type ListenerAttribute struct {
+	Key   *string `xml:"Key"`
+	Value *string `xml:"Value"`
+}
+
 // LoadBalancer is the structure of that name in the model.
 type LoadBalancer struct {
 	LoadBalancerArn                                      *string             `xml:"LoadBalancerArn"`
@@ -442,6 +468,17 @@ type LoadBalancerState struct {
 type Matcher struct {
 	HttpCode *string `xml:"HttpCode"`
 	GrpcCode *string `xml:"GrpcCode"`
+}
+
+// ModifyListenerAttributesRequest is the structure of that name in the model.
+type ModifyListenerAttributesRequest struct {
+	ListenerArn *string
+	Attributes  []*ListenerAttribute
+}
+
+// ModifyListenerAttributesResult is the structure of that name in the model.
+type ModifyListenerAttributesResult struct {
+	Attributes []*ListenerAttribute `xml:"Attributes>member"`
 }
 
 // ModifyListenerInput is the structure of that name in the model.

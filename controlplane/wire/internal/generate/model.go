@@ -143,7 +143,7 @@ func (m *model) addLater(file, service string) error {
 			m.Shapes[name] = &shape{Type: "structure"}
 		}
 		m.Shapes[name].Members = append(m.Shapes[name].Members, more...)
-		if action, ok := strings.CutSuffix(name, "Result"); ok && m.Operations[action] == nil && later[action+"Request"] != nil {
+		if action, ok := strings.CutSuffix(name, "Result"); ok && m.Operations[action] == nil && later[strings.TrimPrefix(service+":", "ec2:")+action+"Request"] != nil {
 			m.Operations[action] = &operation{Input: &ref{Shape: action + "Request"}}
 		}
 		if op := m.Operations[strings.TrimSuffix(name, "Result")]; op != nil && op.Output == nil {

@@ -24,6 +24,11 @@ provider "aws" {
     kms = var.endpoint
     ssm = var.endpoint
     sts = var.endpoint
+
+    acm         = var.endpoint
+    autoscaling = var.endpoint
+    cloudwatch  = var.endpoint
+    elbv2       = var.endpoint
   }
   default_tags {
     tags = { made-by = "terraform" }
@@ -71,6 +76,12 @@ module "snapshot" {
 module "placement" {
   source   = "./placement"
   reserved = var.changed ? 2 : 1
+}
+
+module "elastic" {
+  source = "./elastic"
+  image  = var.image
+  size   = var.changed ? 3 : 2
 }
 
 output "network" {

@@ -1,0 +1,86 @@
+package autoscaling_test
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/alarm"
+	"github.com/micacloud/mica/controlplane/metric"
+	"github.com/micacloud/mica/controlplane/model"
+	gen "github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
+)
+
+// samples are the values of one metric, a minute apart.
+type samples []metric.Sample
+
+func (s *samples) Read(_ context.Context, _ model.Owned, _ model.Metric, from, to time.Time) ([]metric.Series, error) {
+	return []metric.Series{{Samples: slices.DeleteFunc(slices.Clone((*s)[max(0, len(*s)-20):]), func(x metric.Sample) bool { return x.At < from.UnixMilli() || x.At >= to.UnixMilli() })}}, nil
+}
+
+// TestAWeek: under a daily curve with noise, a group follows its load by each type of policy, and real alarms. On the third day metrics are lost for two hours.
+func TestAWeek(t *testing.T) {
+	const step = "PolicyType=StepScaling AdjustmentType=ChangeInCapacity StepAdjustments[1].ScalingAdjustment="
+	for name, policies := range map[string][]string{
+		"tracking": {"PolicyType=TargetTrackingScaling TargetTrackingConfiguration.TargetValue=50 TargetTrackingConfiguration.PredefinedMetricSpecification.PredefinedMetricType=ASGAverageCPUUtilization"},
+		"simple":   {"AdjustmentType=ChangeInCapacity ScalingAdjustment=1", "AdjustmentType=ChangeInCapacity ScalingAdjustment=-1"},
+		"step":     {step + "1 StepAdjustments[1].MetricIntervalLowerBound=0", step + "-1 StepAdjustments[1].MetricIntervalUpperBound=0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s := newScenario(t)
+				s.play("group 3 12")
+				for n, p := range policies {
+					s.play(fmt.Sprint("PutScalingPolicy PolicyName=", n, " ", p))
+					if len(policies) > 1 {
+						arn := *s.ok("autoscaling", "DescribePolicies", "").(*gen.PoliciesType).ScalingPolicies[n].PolicyARN
+						s.play(fmt.Sprint("cloudwatch:PutMetricAlarm Namespace=AWS/EC2 MetricName=CPUUtilization Statistic=Average Period=60 EvaluationPeriods=3 AlarmName=", n, " AlarmActions[1]=", arn,
+							[]string{" Threshold=60 ComparisonOperator=GreaterThanThreshold", " Threshold=35 ComparisonOperator=LessThanThreshold"}[n]))
+					}
+				}
+				s.play("UpdateAutoScalingGroup MinSize=3")
+				s.week()
+			})
+		})
+	}
+}
+
+func (s *scenario) week() {
+	cpu, chance, before := new(samples), rand.New(rand.NewPCG(1, 2)), 0
+	alarms := alarm.Evaluator{Metrics: cpu, Actions: s.alarms}
+	time.Sleep(10 * time.Second)
+	for minute := range 7 * 1440 {
+		n, lostFor := s.counts(), minute-(2*1440+840)
+		use := (380 - 300*math.Cos(2*math.Pi*float64(minute)/1440)) * (0.9 + 0.2*chance.Float64()) / float64(n["InService"])
+		switch {
+		case s.most > 12 || s.least < 3 || max(n["a"]-n["b"], n["b"]-n["a"]) > 1:
+			s.t.Fatalf("minute %d: out of bounds or balance: %v", minute, n)
+		case use > 75 || use < 25 && n["desired"] > 3:
+			s.t.Fatalf("minute %d: %d instances are at %.0f%%", minute, n["InService"], use)
+		case lostFor < 0 || lostFor > 120:
+			*cpu = append(*cpu, metric.One(time.Now(), use))
+		case lostFor > 20 && n["desired"] != before:
+			s.t.Fatalf("minute %d: it scales without metrics", minute)
+		}
+		before = n["desired"]
+		s.pass(time.Minute)
+		version := s.db.Stale().Version()
+		for id := range alarms.Keys(s.db.Stale()) {
+			if _, err := alarms.Do(s.t.Context(), s.db, id, time.Now()); err != nil {
+				s.t.Fatal(err)
+			}
+		}
+		if s.db.Stale().Version() != version {
+			s.settle()
+		}
+	}
+	if needed := 3 + 7*9; len(s.made) > needed*3/2 {
+		s.t.Errorf("it flaps: %d instances were launched where %d would do", len(s.made), needed)
+	}
+	s.t.Logf("%d instances were launched", len(s.made))
+}

@@ -1,0 +1,185 @@
+package balancer
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net"
+	"net/http"
+	"net/netip"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// The states of a target, in ELB's words.
+const initial, healthy, unhealthy = "initial", "healthy", "unhealthy"
+
+type finding = agentpb.NodeStatus_Health
+
+// findings are by the ids of targets.
+type findings = map[string]*finding
+
+// checker checks one target again and again.
+type checker struct {
+	group *agentpb.Balancer_TargetGroup
+	stop  context.CancelFunc
+	found atomic.Pointer[finding]
+}
+
+// check has a checker running for each target, and returns what they have found.
+func (n *node) check(ctx context.Context, b *agentpb.Balancer) findings {
+	out, before := findings{}, n.checks
+	n.checks = map[string]*checker{}
+	for _, g := range b.Groups {
+		for _, t := range g.Targets {
+			if t.Draining {
+				continue
+			}
+			c := before[t.Id]
+			if c != nil && proto.Equal(c.group.Check, g.Check) && maps.Equal(c.group.Attributes, g.Attributes) {
+				delete(before, t.Id)
+			} else {
+				c = n.startChecker(ctx, g, t)
+			}
+			n.checks[t.Id], out[t.Id] = c, c.found.Load()
+		}
+	}
+	for _, c := range before {
+		c.stop()
+	}
+	return out
+}
+
+func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup, t *agentpb.Balancer_Target) *checker {
+	c := &checker{group: g}
+	ctx, c.stop = context.WithCancel(ctx)
+	state := initial
+	if t.Healthy || g.Check == nil {
+		state = healthy
+	}
+	c.found.Store(&finding{State: state})
+	if g.Check == nil {
+		return c
+	}
+	n.running.Go(func() {
+		for against := int32(0); ; { // checks in a row that differ from the state
+			next := time.Now().Add(time.Duration(g.Check.IntervalMs) * time.Millisecond)
+			f, needed := n.probe(ctx, g, t.Address), g.Check.Unhealthy
+			if f.State == healthy {
+				if needed = g.Check.Healthy; state == initial {
+					needed = 1
+				}
+			}
+			if against++; f.State == state || against >= needed {
+				if state, against = f.State, 0; !proto.Equal(c.found.Swap(f), f) {
+					n.changed.Store(true)
+				}
+			}
+			if !sleep(ctx, time.Until(next)) {
+				return
+			}
+		}
+	})
+	return c
+}
+
+// probe checks a target once, from the node's address.
+func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, address string) *finding {
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(g.Check.TimeoutMs)*time.Millisecond)
+	defer cancel()
+	to, _ := netip.ParseAddrPort(address) // a wrong one fails below
+	to = netip.AddrPortFrom(to.Addr(), cmp.Or(uint16(g.Check.Port), to.Port()))
+	conn, err := n.dial(ctx, to)
+	if err == nil {
+		defer conn.Close()
+		if g.Attributes["proxy_protocol_v2.enabled"] == "true" {
+			_, err = io.WriteString(conn, "\r\n\r\n\x00\r\nQUIT\n\x20\x00\x00\x00") // the header without a client
+		}
+	}
+	code := 0
+	if err == nil && isHTTP(g.Check.Protocol) {
+		if code, err = request(ctx, conn, g); err == nil && !matches(g.Check.Matcher, code) {
+			return &finding{State: unhealthy, Reason: "Target.ResponseCodeMismatch", Text: fmt.Sprintf("Health checks failed with these codes: [%d]", code)}
+		}
+	}
+	switch {
+	case err == nil:
+		return &finding{State: healthy}
+	case ctx.Err() != nil:
+		return &finding{State: unhealthy, Reason: "Target.Timeout", Text: "Request timed out"}
+	}
+	return &finding{State: unhealthy, Reason: "Target.FailedHealthChecks", Text: "Health checks failed"}
+}
+
+// dial enters the namespace only to make the socket. To wait there would take a thread for each target that does not answer.
+func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
+	d := net.Dialer{Control: func(_, _ string, c syscall.RawConn) error {
+		return n.InNamespace(func() error {
+			inside, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, 0)
+			if err != nil {
+				return err
+			}
+			defer syscall.Close(inside)
+			closed := c.Control(func(fd uintptr) { err = syscall.Dup3(inside, int(fd), syscall.O_CLOEXEC) })
+			return errors.Join(closed, err)
+		})
+	}}
+	return d.DialContext(ctx, "tcp4", to.String())
+}
+
+// request returns the status of HTTP or gRPC with which a target answers.
+func request(ctx context.Context, conn net.Conn, g *agentpb.Balancer_TargetGroup) (int, error) {
+	t := &http.Transport{
+		DialContext:     func(context.Context, string, string) (net.Conn, error) { return conn, nil },
+		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // as ELB: targets have certificates of any sort
+		Protocols:       new(http.Protocols), DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10,
+	}
+	h2 := g.Version == "HTTP2" || g.Version == "GRPC"
+	t.Protocols.SetHTTP1(!h2)
+	t.Protocols.SetHTTP2(h2)
+	t.Protocols.SetUnencryptedHTTP2(h2)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.ToLower(g.Check.Protocol)+"://"+conn.RemoteAddr().String()+g.Check.Path, nil)
+	if err != nil {
+		return 0, err
+	}
+	r.Header.Set("User-Agent", "ELB-HealthChecker/2.0")
+	if g.Version == "GRPC" {
+		r.Method, r.Body = http.MethodPost, io.NopCloser(bytes.NewReader(make([]byte, 5))) // one empty message
+		r.Header.Set("Content-Type", "application/grpc")
+		r.Header.Set("TE", "trailers")
+	}
+	answer, err := t.RoundTrip(r)
+	if err != nil {
+		return 0, err
+	}
+	defer answer.Body.Close()
+	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10) // trailers come after it
+	if g.Version == "GRPC" {
+		return strconv.Atoi(cmp.Or(answer.Header.Get("Grpc-Status"), answer.Trailer.Get("Grpc-Status")))
+	}
+	return answer.StatusCode, nil
+}
+
+// matches reports whether a code is among those of a text such as "200,300-399".
+func matches(matcher string, code int) bool {
+	for part := range strings.SplitSeq(matcher, ",") {
+		from, to, _ := strings.Cut(strings.TrimSpace(part), "-")
+		low, _ := strconv.Atoi(from)
+		if high, _ := strconv.Atoi(cmp.Or(to, from)); low <= code && code <= high {
+			return true
+		}
+	}
+	return false
+}

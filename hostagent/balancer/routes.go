@@ -1,0 +1,133 @@
+package balancer
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// requests writes what an HTTP listener does. Routes come first, so that they see the headers as the client sent them.
+func (w *writer) requests(l *agentpb.Balancer_Listener) {
+	w.line("  mode http\n  timeout http-request 60s")
+	w.line("  option idle-close-on-response") // without it a reload cuts idle connections under the next request
+	if w.on("access_logs.s3.enabled") {
+		w.line("  log /%s len %d format raw local0", logSocket, maxLogLine)
+		w.line("  http-request capture req.fhdr(user-agent) len 256")
+		w.line(`  log-format "%s %%[date,utime(%%FT%%TZ)] %%ci:%%cp %%s %%TR %%Tr %%Td %%ST %%U %%B %%{+Q,+E}r %%{+Q,+E}[capture.req.hdr(0)]"`, strings.ToLower(l.Protocol))
+	}
+	for n, r := range l.Routes {
+		when := "if !{ var(txn.group) -m found }"
+		for k, c := range r.Conditions {
+			acl := fmt.Sprintf("rule%d.%d", n, k)
+			for _, v := range c.Values {
+				w.line("  acl %s %s", acl, match(c, v))
+			}
+			when += " " + acl
+		}
+		w.route(l, r, when)
+	}
+	w.headers(l)
+	if slices.ContainsFunc(l.Routes, func(r *agentpb.Balancer_Route) bool { return r.StickySeconds > 0 }) {
+		w.line(`  http-response add-header set-cookie "AWSALBTG=%%[var(txn.group)]; Path=/; Max-Age=%%[var(txn.sticky)]" if { var(txn.sticky) -m found }`)
+	}
+	w.line("  use_backend %%[var(txn.group)]")
+}
+
+// match returns the test for one value of a condition.
+func match(c *agentpb.Balancer_Condition, value string) string {
+	switch c.Field {
+	case "host-header":
+		return "req.hdr(host),host_only -i " + pattern(value)
+	case "path-pattern":
+		return "path " + pattern(value)
+	case "http-request-method":
+		return "method -m str -- " + word(value)
+	case "http-header":
+		return word(`req.fhdr("`+c.Header+`")`) + " -i " + pattern(value)
+	case "source-ip":
+		return "src " + word(value)
+	case "query-string": // url_param minds the case of keys, and ELB does not
+		return "query -i -m reg " + word("(^|&)"+expression(value, "[^&]")+"(&|$)")
+	}
+	return "always_false"
+}
+
+// pattern turns ELB's wildcards into what HAProxy compares fastest.
+func pattern(value string) string {
+	switch at := strings.IndexAny(value, "*?"); {
+	case at < 0:
+		return "-m str -- " + word(value)
+	case at > 0 && value[at:] == "*":
+		return "-m beg -- " + word(value[:at])
+	}
+	return "-m reg " + word("^"+expression(value, ".")+"$")
+}
+
+func expression(value, anyChar string) string {
+	return strings.NewReplacer(`\*`, anyChar+"*", `\?`, anyChar).Replace(regexp.QuoteMeta(value))
+}
+
+func (w *writer) route(l *agentpb.Balancer_Listener, r *agentpb.Balancer_Route, when string) {
+	total := int32(0)
+	for _, s := range r.Forward {
+		total += s.Weight
+	}
+	switch {
+	case r.Location != "":
+		fill := strings.NewReplacer("%", "%%", "#{protocol}", strings.ToLower(l.Protocol), "#{host}", "%[req.hdr(host),host_only]", "#{port}", fmt.Sprint(l.Port), "#{path}", "%[path,bytes(1)]", "#{query}", "%[query]")
+		if bare, ok := strings.CutSuffix(r.Location, "?#{query}"); ok {
+			w.line("  http-request redirect code %d location %s %s !{ query -m found }", r.Status, word(fill.Replace(bare)), when)
+		}
+		w.line("  http-request redirect code %d location %s %s", r.Status, word(fill.Replace(r.Location)), when)
+	case len(r.Body) > 0 && r.Status != http.StatusNoContent:
+		w.line("  http-request return status %d content-type %s file %s %s", r.Status, word(cmp.Or(r.ContentType, "text/plain")), w.file(r.Body, ".body"), when)
+	case total == 0:
+		w.line("  http-request return status %d %s", cmp.Or(r.Status, http.StatusServiceUnavailable), when)
+	case len(r.Forward) == 1:
+		w.line("  http-request set-var(txn.group) str(%s) %s", backend(r.Forward[0].Group), when)
+	default:
+		if r.StickySeconds > 0 {
+			w.line("  http-request set-var(txn.sticky) int(%d) %s", r.StickySeconds, when)
+			for _, s := range r.Forward {
+				w.line("  http-request set-var(txn.group) str(%s) %s { req.cook(AWSALBTG) -m str %[1]s }", backend(s.Group), when)
+			}
+		}
+		for _, s := range r.Forward { // each takes its share of what those before it have left
+			if s.Weight > 0 {
+				w.line("  http-request set-var(txn.group) str(%s) %s { rand(%d) lt %d }", backend(s.Group), when, total, s.Weight)
+			}
+			total -= s.Weight
+		}
+	}
+}
+
+// headers tell targets about the client.
+func (w *writer) headers(l *agentpb.Balancer_Listener) {
+	client := "%[src]"
+	if w.on("routing.http.xff_client_port.enabled") {
+		client += ":%[src_port]"
+	}
+	switch w.Attributes["routing.http.xff_header_processing.mode"] {
+	case "preserve":
+	case "remove":
+		w.line("  http-request del-header x-forwarded-for")
+	default:
+		w.line(`  http-request set-header x-forwarded-for "%%[req.fhdr(x-forwarded-for)], %s" if { req.fhdr(x-forwarded-for) -m found }`, client)
+		w.line(`  http-request add-header x-forwarded-for %s if !{ req.fhdr(x-forwarded-for) -m found }`, client)
+	}
+	w.line("  http-request set-header x-forwarded-proto %s\n  http-request set-header x-forwarded-port %d", strings.ToLower(l.Protocol), l.Port)
+	const id, traced = "1-%[date,hex,bytes(8),lower]-%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]%[rand,hex,bytes(8),lower]", "{ req.fhdr(x-amzn-trace-id) -m sub Root= }"
+	w.line(`  http-request set-header x-amzn-trace-id "Self=%s;%%[req.fhdr(x-amzn-trace-id),regsub('Self=[^;]*;?','',g)]" if %s`, id, traced)
+	w.line(`  http-request set-header x-amzn-trace-id "Root=%s" if !%s`, id, traced)
+	if w.on("routing.http.x_amzn_tls_version_and_cipher_suite.enabled") && l.Protocol == "HTTPS" {
+		w.line("  http-request set-header x-amzn-tls-version %%[ssl_fc_protocol]\n  http-request set-header x-amzn-tls-cipher-suite %%[ssl_fc_cipher]")
+	}
+	if w.on("routing.http.drop_invalid_header_fields.enabled") {
+		w.line("  option http-restrict-req-hdr-names delete")
+	}
+}

@@ -1,0 +1,78 @@
+package balancer
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// counters are the columns of HAProxy's statistics that become metrics.
+var counters = []string{"stot", "bin", "bout", "hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}
+
+// traffic adds up by how much the counters have grown since they were last reported.
+type traffic struct {
+	last map[string]stat // nil if a worker was found running: what it has counted so far is of unknown age
+	// grown is by column, and by "FRONTEND" for all listeners, a backend's name for its servers, or that with "/BACKEND" for itself.
+	grown map[[2]string]float64
+}
+
+// restart notes that a new worker counts from zero.
+func (t *traffic) restart() { t.last = map[string]stat{} }
+
+func (t *traffic) read(stats map[string]stat) {
+	if t.grown == nil {
+		t.grown = map[[2]string]float64{}
+	}
+	if t.last == nil {
+		t.last = stats
+	}
+	for name, s := range stats {
+		of := name
+		if s.isServer() {
+			of = s["pxname"]
+		} else if s["svname"] == "FRONTEND" {
+			of = "FRONTEND"
+		}
+		for _, c := range counters {
+			t.grown[[2]string{c, of}] += max(0, s.number(c)-t.last[name].number(c))
+		}
+	}
+	t.last = stats
+}
+
+// measure reports the traffic of a period, under CloudWatch's names.
+func (n *node) measure(b *agentpb.Balancer, health findings, began time.Time) {
+	defer clear(n.traffic.grown)
+	grown := func(column, of string) float64 { return n.traffic.grown[[2]string{column, of}] }
+	all := map[string]float64{"ProcessedBytes": grown("bin", "FRONTEND") + grown("bout", "FRONTEND")}
+	waited := 0.0
+	for _, g := range b.Groups {
+		name, states := backend(g.Arn), map[string]float64{}
+		for _, t := range g.Targets {
+			states[health[t.Id].GetState()]++
+		}
+		values := map[string]float64{"HealthyHostCount": states[healthy], "UnHealthyHostCount": states[unhealthy]}
+		count := func(metric string, n float64) { values[metric], all[metric] = n, all[metric]+n }
+		if requests := grown("stot", name+"/BACKEND"); isHTTP(g.Protocol) {
+			count("RequestCount", requests)
+			for class := 2; class <= 5; class++ {
+				count(fmt.Sprintf("HTTPCode_Target_%dXX_Count", class), grown(fmt.Sprintf("hrsp_%dxx", class), name))
+			}
+			if values["RequestCountPerTarget"] = requests / max(1, states[healthy]); requests > 0 {
+				values["TargetResponseTime"] = n.traffic.last[name+"/BACKEND"].number("rtime") / 1000
+				waited += requests * values["TargetResponseTime"]
+			}
+		} else {
+			count("NewFlowCount", requests)
+		}
+		n.Measured(&agentpb.Measurement{Of: n.ID, TargetGroup: g.Arn, AtUnixMilli: began.UnixMilli(), Values: values})
+	}
+	if requests, http := all["RequestCount"]; http {
+		all["NewConnectionCount"] = grown("stot", "FRONTEND")
+		if all["HTTPCode_ELB_5XX_Count"] = max(0, grown("hrsp_5xx", "FRONTEND")-all["HTTPCode_Target_5XX_Count"]); requests > 0 {
+			all["TargetResponseTime"] = waited / requests
+		}
+	}
+	n.Measured(&agentpb.Measurement{Of: n.ID, AtUnixMilli: began.UnixMilli(), Values: all})
+}
