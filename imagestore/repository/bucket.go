@@ -125,13 +125,26 @@ func (b *Bucket) List(ctx context.Context, folder string) iter.Seq2[string, erro
 
 // Folders returns the snapshots' folders.
 func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	var out []string
 	for o := range b.client.ListObjects(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix}) {
 		if o.Err != nil {
 			return nil, b.failed(o.Err)
 		}
-		if name, ok := strings.CutSuffix(strings.TrimPrefix(o.Key, b.prefix), "/"); ok && name != "" {
-			out = append(out, name)
+		name, ok := strings.CutSuffix(strings.TrimPrefix(o.Key, b.prefix), "/")
+		if !ok || name == "" {
+			continue
+		}
+		// Stores that keep real folders, such as SeaweedFS, still list one whose objects are gone.
+		for object, err := range b.List(ctx, name) {
+			if err != nil {
+				return nil, err
+			}
+			if !strings.HasSuffix(object, "/") {
+				out = append(out, name)
+				break
+			}
 		}
 	}
 	return out, nil

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
@@ -21,6 +22,9 @@ import (
 // places returns a folder, and a bucket of an S3 server in memory.
 func places(t *testing.T) map[string]string {
 	t.Helper()
+	if at := os.Getenv("MICA_TEST_S3"); at != "" { // a real store with a bucket "snapshots"; keys are in the environment
+		return map[string]string{"bucket": fmt.Sprintf("s3://snapshots/%d?region=us-east-1&endpoint=%s", time.Now().UnixNano(), at)}
+	}
 	store := s3mem.New()
 	if err := store.CreateBucket("snapshots"); err != nil {
 		t.Fatal(err)
