@@ -220,6 +220,8 @@ func operatorMay(method, path string) bool {
 		return path == "hosts" || path == "instances" || path == "cluster" || path == "access/explain" || len(parts) == 2 && (parts[0] == "hosts" || parts[0] == "instances")
 	case method == http.MethodPost && len(parts) == 3 && parts[0] == "hosts":
 		return parts[2] == "cordon" || parts[2] == "uncordon" || parts[2] == "drain"
+	case method == http.MethodPost && len(parts) == 3 && parts[0] == "instances":
+		return parts[2] == "migrate"
 	}
 	return false
 }

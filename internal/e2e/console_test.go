@@ -312,7 +312,7 @@ func TestConsoleTypes(t *testing.T) {
 	b.Sees("screen: Hello, World! {42} ~/a_B")
 	b.Sees("peak ") // of its graphs
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
-		b.Do(chromedp.Sleep(4 * time.Minute))
+		b.Do(chromedp.Sleep(50 * time.Second))
 		b.Shot(filepath.Join(dir, "graphs.png"), 1440, 900, false)
 	}
 	b.Click("Under the hood")

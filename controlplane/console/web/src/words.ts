@@ -85,6 +85,20 @@ export const words = {
     what: (volumes: number) => `${plural(volumes, "volume")} ${volumes === 1 ? "goes" : "go"} with ${volumes === 1 ? "it" : "them"}. This cannot be undone.`,
     cancel: "Keep",
   },
+  details: {
+    name: "Name",
+    type: "Type",
+    host: "Host",
+    change: "Change",
+    save: "Save",
+    tag: "New tag",
+    tagForm: "key=value",
+    add: "Add the tag",
+    remove: "Remove",
+    moves: (host: string) => `It was asked to move to ${host}, while it runs.`,
+    cancel: "Cancel",
+    overtaken: (now: string) => `Somebody changed this to “${now}” meanwhile. Save again to replace that.`,
+  },
   graphs: {
     title: "Usage",
     cpu: "CPU",
@@ -377,7 +391,7 @@ export const words = {
   },
   learn: {
     title: "Learn",
-    what: "Five things that happen to clusters, to be done to one that is there to be broken. It runs on any Linux machine of your own, and leaves nothing.",
+    what: "Six things that happen to clusters, to be done to one that is there to be broken. It runs on any Linux machine of your own, and leaves nothing.",
     before: "Before you begin",
     questions: {
       "partition-the-leader": "What becomes of the cloud when nobody hears its leader?",
@@ -385,6 +399,7 @@ export const words = {
       "lose-a-host": "When may its guests start elsewhere, and when not yet?",
       "fill-a-disk": "What does a server do that cannot write?",
       "spoof-an-address": "Who stops a guest that says it is another?",
+      "kill-it-while-it-scales": "What do clients of a load balancer notice?",
     },
     next: (title: string) => `Next: ${title}`,
     now: "Now",
@@ -399,6 +414,8 @@ export const words = {
     guest: (name: string, state: string, host: string) => `${name} is ${state}${host === "" ? "" : `, on ${host}`}`,
   },
   launching: {
+    disk: "Disk in GiB",
+    imageSize: "as the image",
     title: "Launch",
     what: "What",
     name: "Name",

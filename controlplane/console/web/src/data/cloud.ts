@@ -230,6 +230,10 @@ addEventListener("pageshow", () => cloud.back());
 export function useCloud(): Cloud {
   const [, again] = useReducer((n: number, _: void) => n + 1, 0);
   useEffect(() => cloud.watch(() => again()), []);
+  useEffect(() => { // ages grow
+    const timer = setInterval(() => again(), 20_000);
+    return () => clearInterval(timer);
+  }, []);
   return cloud;
 }
 

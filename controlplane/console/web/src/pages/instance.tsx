@@ -5,8 +5,9 @@ import { useCloud, type Instance } from "../data/cloud.ts";
 import { Frame } from "../frame.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
-import { moment, since, states, words } from "../words.ts";
+import { since, states, words } from "../words.ts";
 import { Actions, toInstances } from "./instances.tsx";
+import { Details } from "./details.tsx";
 import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
 import { Reach } from "./reach.tsx";
@@ -61,13 +62,7 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
         <Reach i={i} />
         <Volumes i={i} />
         <LastStart i={i} />
-        <Part title={w.facts}>
-          <dl class="facts">
-            <dt>Id</dt><dd class="id">{i.id}</dd><dt>Image</dt><dd class="id">{i.image}</dd><dt>Zone</dt><dd>{i.zone}</dd><dt>VPC</dt><dd class="id">{i.vpc}</dd><dt>Subnet</dt><dd class="id">{i.subnet}</dd>
-            <dt>Started</dt><dd><time title={moment(i.since)}>{moment(i.since)}</time></dd>
-            {Object.entries(i.tags).filter(([k]) => k !== "Name").map(([k, v]) => <><dt>{k}</dt><dd>{v}</dd></>)}
-          </dl>
-        </Part>
+        <Details i={i} />
       </div>
     </>
   );

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { ec2, type Params } from "../data/api.ts";
 import { canMakeKeys, makeKey, save } from "../data/key.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
+import { tools, type Tool } from "../data/tools.ts";
 import { Frame } from "../frame.tsx";
 import { Command, Copy, Field, Part, Wrong, useWork } from "../parts/parts.tsx";
 import { go } from "../parts/route.ts";
@@ -12,14 +13,14 @@ const w = words.launching;
 
 interface Choice { readonly id: string; readonly name: string; readonly more: string }
 interface Size { readonly name: string; readonly vcpus: number; readonly memory: number }
-interface Offer { readonly images: readonly Choice[]; readonly sizes: readonly Size[]; readonly keys: readonly string[]; readonly subnets: readonly Choice[]; readonly groups: readonly (Choice & { vpc: string })[] }
+interface Offer { readonly images: readonly (Choice & { root: string })[]; readonly sizes: readonly Size[]; readonly keys: readonly string[]; readonly subnets: readonly Choice[]; readonly groups: readonly (Choice & { vpc: string })[] }
 
 async function offerOf(region: string): Promise<Offer> {
   const [images, types, keys, subnets, groups] = await Promise.all([
     ec2(region, "DescribeImages"), ec2(region, "DescribeInstanceTypes"), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"), ec2(region, "DescribeSecurityGroups"),
   ]);
   return {
-    images: images.list("imagesSet").filter((i) => i.text("imageState") === "available").sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map((i) => ({ id: i.text("imageId"), name: i.text("name"), more: i.text("description") })),
+    images: images.list("imagesSet").filter((i) => i.text("imageState") === "available").sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map((i) => ({ id: i.text("imageId"), name: i.text("name"), more: i.text("description"), root: i.text("rootDeviceName") })),
     sizes: types.list("instanceTypeSet").map((t) => ({ name: t.text("instanceType"), vcpus: Number(t.text("vCpuInfo", "defaultVCpus")), memory: Number(t.text("memoryInfo", "sizeInMiB")) })).sort((a, b) => a.memory - b.memory || a.vcpus - b.vcpus),
     keys: keys.list("keySet").map((k) => k.text("keyName")),
     subnets: subnets.list("subnetSet").map((s) => ({ id: s.text("subnetId"), name: s.tags()["Name"] ?? s.text("cidrBlock"), more: s.text("availabilityZone") })),
@@ -40,9 +41,6 @@ async function keyPair(region: string, name: string): Promise<void> {
   }
   save(`${name}.pem`, (await ec2(region, "CreateKeyPair", { KeyName: name, KeyType: "ed25519" })).text("keyMaterial"));
 }
-
-/** A text as a shell takes it, whatever is in it. */
-const quoted = (s: string): string => (/^[\w@%+=:,./-]+$/.test(s) ? s : `'${s.replace(/'/g, "'\\''")}'`);
 
 /** Keeps what the form says, to launch the same again. */
 function Template({ region, params, named }: { region: string; params: Params; named: string }): VNode {
@@ -73,6 +71,8 @@ export function Launch(): VNode {
   const [key, setKey] = useState("");
   const [subnet, setSubnet] = useState("");
   const [groups, setGroups] = useState<readonly string[]>([]);
+  const [disk, setDisk] = useState(0);
+  const [tool, setTool] = useState<Tool>("AWS CLI");
   const [data, setData] = useState("");
   const [busy, wrong, run] = useWork();
   const [token] = useState(() => `console-${[...crypto.getRandomValues(new Uint8Array(16))].map((b) => b.toString(16).padStart(2, "0")).join("")}`);
@@ -84,15 +84,14 @@ export function Launch(): VNode {
   }), [region]);
   const keyName = key === newKey ? `${name.replace(/[^\w.-]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 100) || "console"}-key` : key;
   const size = offer?.sizes.find((s) => s.name === type);
+  const root = { device: offer?.images.find((i) => i.id === image)?.root ?? "", size: disk };
   const params: Params = {
+    ...(disk === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": disk }),
     ImageId: image, InstanceType: type, MinCount: many, MaxCount: many, KeyName: keyName || undefined, SubnetId: subnet || undefined, SecurityGroupId: groups,
     UserData: data === "" ? undefined : btoa(String.fromCharCode(...new TextEncoder().encode(data))),
     ...(name === "" ? {} : { "TagSpecification.1.ResourceType": "instance", "TagSpecification.1.Tag.1.Key": "Name", "TagSpecification.1.Tag.1.Value": name }),
   };
-  const command = [
-    `aws ec2 run-instances --image-id ${image || "ami-..."} --instance-type ${type}`, many > 1 && `--count ${many}`, keyName !== "" && `--key-name ${quoted(keyName)}`, subnet !== "" && `--subnet-id ${subnet}`,
-    groups.length > 0 && `--security-group-ids ${groups.join(" ")}`, data !== "" && `--user-data ${quoted(data)}`, name !== "" && `--tag-specifications ${quoted(`ResourceType=instance,Tags=[{Key=Name,Value=${JSON.stringify(name)}}]`)}`,
-  ].filter((s) => s !== false).join(" \\\n  ");
+  const command = tools[tool]({ image: image || "ami-...", type, count: many, key: keyName, subnet, groups, data, name, root });
   const launch = (e: SubmitEvent): void => {
     e.preventDefault();
     run(async () => {
@@ -126,7 +125,10 @@ export function Launch(): VNode {
             )}
           </Part>
           <Part title={w.size}>
-            <select class="input" aria-label={w.size} value={type} onChange={(e) => setType(e.currentTarget.value)}>{offer?.sizes.map((s) => <option key={s.name} value={s.name}>{s.name}: {w.vcpus(s.vcpus)}, {s.memory / 1024} GiB</option>)}</select>
+            <div class="pair">
+              <Field label={words.details.type}>{(id) => <select class="input" id={id} value={type} onChange={(e) => setType(e.currentTarget.value)}>{offer?.sizes.map((s) => <option key={s.name} value={s.name}>{s.name}: {w.vcpus(s.vcpus)}, {s.memory / 1024} GiB</option>)}</select>}</Field>
+              <Field label={w.disk}>{(id) => <input class="input" id={id} type="number" min={1} placeholder={w.imageSize} onInput={(e) => setDisk(e.currentTarget.valueAsNumber || 0)} />}</Field>
+            </div>
           </Part>
           <Part title={w.network}>
             <div class="pair">
@@ -145,7 +147,7 @@ export function Launch(): VNode {
           <Wrong of={wrong} />
           <button class="btn main" disabled={busy || image === ""}>{w.go(many)} <kbd>Ctrl ⏎</kbd></button>
           <Template region={region} params={params} named={name} />
-          <div class="same"><div class="row"><span class="faint">{words.same}</span><span class="push"><Copy text={() => command} /></span></div><pre class="out" tabIndex={0}>{command}</pre></div>
+          <div class="same"><div class="row"><span class="faint">{words.same}</span><select aria-label={words.same} onChange={(e) => setTool(e.currentTarget.value as Tool)}>{Object.keys(tools).map((t) => <option>{t}</option>)}</select><span class="push"><Copy text={() => command} /></span></div><pre class="out" tabIndex={0}>{command}</pre></div>
         </aside>
       </form>
     </Frame>

@@ -17,7 +17,7 @@ const Id = ({ of }: { of: string }): VNode => <span class="id">{of}</span>;
 const When = ({ at }: { at: Date | null }): VNode | null => (at === null ? null : <time class="faint" title={moment(at)}>{since(at)}</time>);
 /** A name with its id below it where there is no room for a column. */
 const Called = ({ name, id }: { name: string; id: string }): VNode => <><span class="name" title={name}>{name || id}</span>{name !== "" && <span class="sub">{id}</span>}</>;
-const instance = (id: string): VNode | string => (id === "" ? "" : <a class="link" href={`/instances/${id}`}>{cloud.instances.get(id)?.name || id}</a>);
+const instance = (id: string): VNode | string => (id === "" ? "" : <a class="link name" href={`/instances/${id}`}>{cloud.instances.get(id)?.name || id}</a>);
 
 const volume = (region: string) => (v: Node): Thing => {
   const id = v.text("volumeId"), held = v.list("attachmentSet")[0];
@@ -104,10 +104,10 @@ export function Access(): VNode {
           } }],
         };
       })} />
+      <p class="quiet">{w.makeUser}</p><Command text="aws iam create-user --user-name amy" />
       <List global title={w.roles} none={w.noRoles} columns={[["Name"], ["Id", "p3"], ["Since", "p2"]]} load={async (r) => (await iam(r, "ListRoles")).list("Roles").map((u): Thing => ({
         id: u.text("RoleName"), cells: [<a class="link name" title={u.text("RoleName")} href={`/access/roles/${encodeURIComponent(u.text("RoleName"))}`}>{u.text("RoleName")}</a>, <Id of={u.text("RoleId")} />, <When at={u.time("CreateDate")} />], deeds: [],
       }))} />
-      <p class="quiet">{w.makeUser}</p><Command text="aws iam create-user --user-name amy" />
       {cloud.session?.operator === true && <May />}
       <List title={words.keys.title} none={words.keys.none} columns={[["Name"], ["Kind", "p2"], ["Fingerprint", "p3"], ["Age", "p2"]]} load={async (r) => (await ec2(r, "DescribeKeyPairs")).list("keySet").map((k): Thing => {
         const name = k.text("keyName");

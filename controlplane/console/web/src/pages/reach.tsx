@@ -3,8 +3,9 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ec2 } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
+import { quoted } from "../data/tools.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { Packet } from "./packet.tsx";
 
@@ -64,6 +65,7 @@ export function Reach({ i }: { i: Instance }): VNode {
         <button class="btn" disabled={busy}>{w.open}</button>
       </form>
       <Wrong of={wrong} />
+      {i.key !== "" && i.publicAddress !== "" && <Command text={`ssh -i ${quoted(`${i.key}.pem`)} debian@${i.publicAddress}`} />}
       <details><summary>{w.try}</summary><Packet to={i} changes={changes} /></details>
     </Part>
   );

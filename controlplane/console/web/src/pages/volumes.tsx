@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ec2 } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
-import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, Wrong, useWork } from "../parts/parts.tsx";
 import { since, words } from "../words.ts";
 
 const w = words.volumes;
@@ -72,7 +72,6 @@ export function Volumes({ i }: { i: Instance }): VNode {
       })}</ul>
       <form class="row" onSubmit={create}><input class="input port" ref={size} type="number" min={1} max={16384} value={8} aria-label={w.size} /><span>GiB</span><button class="btn" disabled={busy}>{busy ? w.working : w.add}</button></form>
       <Wrong of={wrong} />
-      {i.key !== "" && i.publicAddress !== "" && <Command text={`ssh -i ${i.key}.pem debian@${i.publicAddress}`} />}
     </Part>
   );
 }

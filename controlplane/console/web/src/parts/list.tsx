@@ -37,7 +37,7 @@ export function List({ title, none, columns, load, more, global = false }: Props
   const [busy, wrong, run] = useWork(); // a look at what is new does not take away what went wrong
   const [asked, ask] = useState<Deed | null>(null);
   const regions = (c.session?.regions ?? []).slice(0, global ? 1 : undefined);
-  useEffect(() => look(async () => setThings((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, changes]);
+  useEffect(() => look(async () => setThings((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, c.loaded, changes]);
   const act = (d: Deed): void => run(async () => {
     await d.run();
     ask(null);

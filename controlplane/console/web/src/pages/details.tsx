@@ -1,0 +1,96 @@
+/** An instance's details, of which name, tags, type and host are changed in place. */
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ec2, json } from "../data/api.ts";
+import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { moment, words } from "../words.ts";
+
+const w = words.details;
+
+interface Props {
+  readonly i: Instance;
+  readonly label: string;
+  readonly read: (i: Instance) => string;
+  /** Null if it cannot be changed now. */
+  readonly write: ((value: string) => Promise<unknown>) | null;
+  readonly choices?: readonly string[];
+  readonly children?: ComponentChildren;
+}
+
+function Setting({ i, label, read, write, choices, children }: Props): VNode {
+  const [edit, setEdit] = useState<{ was: string; typed: string } | null>(null);
+  const [busy, wrong, run] = useWork();
+  if (edit === null) {
+    const begin = (): void => setEdit({ was: read(i), typed: read(i) });
+    return <><dt>{label}</dt><dd class="setting">{read(i)}{write !== null && <button class="btn plain small" aria-label={`${w.change}: ${label}`} onClick={begin}>{w.change}</button>}{children}</dd></>;
+  }
+  const save = (e: SubmitEvent): void => {
+    e.preventDefault();
+    run(async () => {
+      await cloud.some([i.id]);
+      const now = read(cloud.instances.get(i.id) ?? i);
+      if (now !== edit.was) {
+        setEdit({ ...edit, was: now });
+        throw new Error(w.overtaken(now));
+      }
+      await write?.(edit.typed);
+      setEdit(null);
+    });
+  };
+  const field = { class: "input", "aria-label": label, value: edit.typed, ref: focus, onInput: (e: { currentTarget: { value: string } }) => setEdit({ ...edit, typed: e.currentTarget.value }) };
+  return (
+    <>
+      <dt>{label}</dt>
+      <dd>
+        <form class="setting" onSubmit={save}>
+          {choices === undefined ? <input {...field} /> : <select {...field}>{choices.map((c) => <option>{c}</option>)}</select>}
+          <button class="btn small" disabled={busy || write === null}>{w.save}</button>
+          <button type="button" class="btn plain small" onClick={() => setEdit(null)}>{w.cancel}</button>
+        </form>
+        <Wrong of={wrong} />
+      </dd>
+    </>
+  );
+}
+
+const focus = (field: HTMLElement | null): void => field?.focus();
+
+export function Details({ i }: { i: Instance }): VNode {
+  const c = useCloud();
+  const [typed, setTyped] = useState("");
+  const [to, setTo] = useState("");
+  const [busy, wrong, run] = useWork();
+  const tag = (key: string) => (value: string) => ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
+  const untag = (key: string): void => run(async () => void await ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }));
+  const resize = (type: string): Promise<unknown> => ec2(i.region, "ModifyInstanceAttribute", { InstanceId: i.id, "InstanceType.Value": type });
+  const move = (host: string): Promise<void> => json(`operator/instances/${i.id}/migrate?to=${encodeURIComponent(host)}`, "POST").then(() => setTo(host));
+  const host = (): string => c.hosts.find((h) => h.ID === c.hostOf.get(i.id))?.Name ?? "";
+  const near = c.hosts.filter((h) => h.Zone === i.zone && h.Up).map((h) => h.Name);
+  const add = (e: SubmitEvent): void => {
+    e.preventDefault();
+    const [key = "", ...value] = typed.split("=");
+    run(() => tag(key)(value.join("=")).then(() => setTyped("")));
+  };
+  return (
+    <Part title={words.instance.facts}>
+      <dl class="facts details">
+        <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
+        <Setting i={i} label={w.type} read={(x) => x.type} write={i.state === "stopped" ? resize : null} />
+        {host() !== "" && <Setting i={i} label={w.host} read={host} write={i.state === "running" && near.length > 1 ? move : null} choices={near}>{to !== "" && to !== host() && <span role="status">{w.moves(to)}</span>}</Setting>}
+        <dt>Id</dt><dd class="id">{i.id}</dd><dt>Image</dt><dd class="id">{i.image}</dd><dt>Zone</dt><dd>{i.zone}</dd><dt>VPC</dt><dd class="id">{i.vpc}</dd><dt>Subnet</dt><dd class="id">{i.subnet}</dd>
+        <dt>Started</dt><dd><time title={moment(i.since)}>{moment(i.since)}</time></dd>
+        {Object.keys(i.tags).filter((k) => k !== "Name").map((k) => (
+          <Setting key={k} i={i} label={k} read={(x) => x.tags[k] ?? ""} write={k.startsWith("aws:") ? null : tag(k)}>
+            {!k.startsWith("aws:") && <button class="btn plain small" aria-label={`${w.remove}: ${k}`} onClick={() => untag(k)}>{w.remove}</button>}
+          </Setting>
+        ))}
+      </dl>
+      <form class="setting" onSubmit={add}>
+        <input class="input" required aria-label={w.tag} placeholder={w.tagForm} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
+        <button class="btn" disabled={busy}>{w.add}</button>
+      </form>
+      <Wrong of={wrong} />
+    </Part>
+  );
+}

@@ -1,0 +1,48 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+)
+
+// TestConsoleEdits: what the launch form shows for boto3 launches the same. Details are changed in place, and who comes second is told.
+func TestConsoleEdits(t *testing.T) {
+	m := Start(t, Options{Sim: true})
+	m.ImportTiny()
+	m.MustAWS(nil, "ec2", "create-key-pair", "--key-name", "me")
+	b := m.Browser()
+	b.SignIn()
+	b.Click("Launch the first one")
+	b.Sees("--key-name me")
+	name, script := `"${it}'s" `+strings.Repeat("long-", 45), ""
+	b.Fill("Name", name)
+	b.Fill("Disk in GiB", "7")
+	b.Do(chromedp.SendKeys(".same select", "b"))
+	b.Sees("run_instances")
+	b.Do(chromedp.Evaluate(`document.querySelector(".same pre").textContent`, &script))
+	id := m.Python("print(" + script + `["Instances"][0]["InstanceId"])`)
+	b.Click("Storage")
+	b.Sees(name)
+	b.Sees("7 GiB")
+	var over int
+	if b.Do(chromedp.EmulateViewport(1440, 900), chromedp.Evaluate(`Math.round(document.querySelector(".table").getBoundingClientRect().right - innerWidth)`, &over)); over > 0 {
+		t.Errorf("a long name pushes the table %d pixels off the page", over)
+	}
+
+	b.Do(chromedp.Navigate(b.At("/instances/"+id)), chromedp.SendKeys(`[aria-label="New tag"]`, "team=a=b\r"), chromedp.Click(`[aria-label="Change: team"]`), chromedp.SendKeys(`[aria-label="team"]`, "c"))
+	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "team", "Tag.1.Value", "theirs")
+	b.Click("Save")
+	b.Sees("Somebody changed this to “theirs”")
+	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
+		b.Shot(filepath.Join(dir, "details.png"), 1440, 1400, false)
+	}
+	b.Click("Save")
+	m.until("<value>a=bc</value>", "DescribeTags")
+	for _, s := range b.Trouble {
+		t.Error(s)
+	}
+}
