@@ -62,6 +62,7 @@ soak: host guests ## (root) all faults: SEEDS clusters or as many as MINUTES all
 	MICA_LARGEST=1 $(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/apiconformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/labtest
 	MICA_DEBIAN_BOOTS=1 $(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
+	MICA_SDKS=1 $(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
 	MICA_LOADING=1 $(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
 	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/e2e
 

@@ -95,8 +95,8 @@ func handArgs(from []string, disk, tap, dir string) []string {
 var overlayPath = regexp.MustCompile(`[^":,=]*/volumes/vol-[0-9a-f]+\.qcow2`)
 
 // rawQEMU times a guest started by hand, from exec to the end of use, with the network,
-// the metadata and the disk made before.
-func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, use func(ctx context.Context, address string) error) (took time.Duration, err error) {
+// the metadata and the disk made before. The commands are given to QEMU's monitor before the guest runs.
+func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, use func(ctx context.Context, address string) error, commands ...string) (took time.Duration, err error) {
 	if *args == nil {
 		return 0, errors.New("no arguments to take over")
 	}
@@ -145,6 +145,13 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, us
 	defer qmp.Close()
 	if err := k.MoveTap(ctx, tap, rawVPC); err != nil {
 		return 0, err
+	}
+	for _, command := range commands {
+		var answer struct{ Return, Error any }
+		_, err := fmt.Fprintln(qmp, command)
+		if err := errors.Join(err, json.NewDecoder(qmp).Decode(&answer)); err != nil || answer.Return == nil {
+			return 0, errors.Join(err, fmt.Errorf("%s: %v", command, answer.Error))
+		}
 	}
 	if _, err := fmt.Fprintln(qmp, `{"execute":"cont"}`); err != nil {
 		return 0, err

@@ -2,16 +2,19 @@ package main
 
 import (
 	"context"
+	"encoding/xml"
 	"errors"
+	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"time"
 
 	"github.com/micacloud/mica/imagestore"
 )
 
-// guestIO compares the disk of Mica's guest with that of a QEMU that is started by hand with the same arguments. The volume is
-// of a type whose limits are out of reach, and QEMU still counts against them.
+// guestIO compares the disk of Mica's guest with that of a QEMU that is started by hand with the same arguments and limits.
+// Those are not among the arguments: libvirt sets them through the monitor.
 func guestIO(pattern string) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 		err = withCloud(ctx, func(c *cloud) error {
@@ -21,8 +24,9 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 				return err
 			}
 			args, err := qemuArgs(prefix + "-" + g.ID)
+			limits, unknown := diskLimits(ctx, prefix+"-"+g.ID)
 			path := filepath.Join(c.dir, "diskload")
-			if err := errors.Join(err, command(ctx, "go", "build", "-ldflags=-s", "-o", path, "github.com/micacloud/mica/internal/bench/diskload")); err != nil {
+			if err := errors.Join(err, unknown, command(ctx, "go", "build", "-ldflags=-s", "-o", path, "github.com/micacloud/mica/internal/bench/diskload")); err != nil {
 				return err
 			}
 			program, err := os.ReadFile(path)
@@ -49,11 +53,25 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 				}
 				ours, baseline, err = turns(20, side(g.Public, pattern), side(raw, pattern))
 				return err
-			})
+			}, limits)
 			return err
 		})
 		return 1 / ours, 1 / baseline, err
 	}
+}
+
+// diskLimits returns the monitor's command that sets the limits of a domain's first disk.
+func diskLimits(ctx context.Context, domain string) (string, error) {
+	out, err := exec.CommandContext(ctx, "virsh", "-c", "qemu:///system", "dumpxml", domain).Output()
+	var d struct {
+		Bytes int `xml:"devices>disk>iotune>total_bytes_sec"`
+		IOPS  int `xml:"devices>disk>iotune>total_iops_sec"`
+		Size  int `xml:"devices>disk>iotune>size_iops_sec"`
+	}
+	err = errors.Join(err, xml.Unmarshal(out, &d))
+	fmt.Fprintf(os.Stderr, "  limits of both disks: %+v\n", d)
+	return fmt.Sprintf(`{"execute":"block_set_io_throttle","arguments":{"id":"/machine/peripheral/virtio-disk0/virtio-backend",`+
+		`"bps":%d,"iops":%d,"iops_size":%d,"bps_rd":0,"bps_wr":0,"iops_rd":0,"iops_wr":0}}`, d.Bytes, d.IOPS, d.Size), err
 }
 
 // importTime imports Debian as a VMDK and, by turns, converts and hashes the same file by hand.

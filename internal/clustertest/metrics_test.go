@@ -14,14 +14,17 @@ import (
 
 // cloudWatch returns the answer to a form, or what went wrong.
 func (p *Process) cloudWatch(form string) string {
-	form += "&Version=2010-08-01&Namespace=Lab"
-	req, err := http.NewRequest(http.MethodPost, "http://"+p.HTTP+"/", strings.NewReader(form))
+	return p.post("monitoring", form+"&Version=2010-08-01&Namespace=Lab", http.Header{"Content-Type": {"application/x-www-form-urlencoded"}})
+}
+
+func (p *Process) post(service, body string, header http.Header) string {
+	req, err := http.NewRequest(http.MethodPost, "http://"+p.HTTP+"/", strings.NewReader(body))
 	if err != nil {
 		return err.Error()
 	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "monitoring"}
-	if err := signer.Sign(req, []byte(form), time.Now()); err != nil {
+	req.Header = header
+	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
+	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
 		return err.Error()
 	}
 	resp, err := client.Do(req)

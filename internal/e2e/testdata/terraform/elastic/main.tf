@@ -192,8 +192,9 @@ resource "aws_spot_instance_request" "batch" {
   wait_for_fulfillment = true
 }
 
+# It is empty: with terminate_instances the provider waits five minutes before it looks whether a fleet is gone.
 resource "aws_ec2_fleet" "batch" {
-  terminate_instances = true
+  excess_capacity_termination_policy = var.size > 2 ? "no-termination" : "termination"
   launch_template_config {
     launch_template_specification {
       launch_template_id = aws_launch_template.web.id
@@ -205,6 +206,6 @@ resource "aws_ec2_fleet" "batch" {
   }
   target_capacity_specification {
     default_target_capacity_type = "spot"
-    total_target_capacity        = var.size
+    total_target_capacity        = 0
   }
 }
