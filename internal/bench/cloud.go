@@ -152,7 +152,7 @@ func (c *cloud) mica(ctx context.Context, args ...string) (string, error) {
 
 // call makes a signed call of an action and decodes the answer.
 func (c *cloud) call(ctx context.Context, out any, action string, params ...string) error {
-	signer, version := signer, "2016-11-15"
+	signer, version := c.signer, "2016-11-15"
 	if name, ok := strings.CutPrefix(action, "elb:"); ok {
 		signer.Service, version, action = "elasticloadbalancing", "2015-12-01", name
 	}
@@ -166,7 +166,7 @@ func (c *cloud) call(ctx context.Context, out any, action string, params ...stri
 		return err
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
-	if err := c.signer.Sign(req, []byte(body), time.Now()); err != nil {
+	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
 		return err
 	}
 	resp, err := http.DefaultClient.Do(req)

@@ -51,7 +51,7 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 						return err
 					}
 				}
-				ours, baseline, err = turns(20, side(g.Public, pattern), side(raw, pattern))
+				ours, baseline, err = turns(80, side(g.Public, pattern), side(raw, pattern)) // many and short: the speed of emulation drifts
 				return err
 			}, limits)
 			return err

@@ -18,7 +18,7 @@ const from, span = 512 << 20, 256 << 20
 func main() {
 	size, count, block := 1<<20, span>>20, func(n int) int { return n }
 	if os.Args[2] == "random" {
-		size, count, block = 4096, 2000, func(int) int { return rand.IntN(span / 4096) }
+		size, count, block = 4096, 400, func(int) int { return rand.IntN(span / 4096) }
 	}
 	disk, err := os.OpenFile(os.Args[1], os.O_RDWR|syscall.O_DIRECT, 0)
 	if err != nil {
