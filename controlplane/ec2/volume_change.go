@@ -34,7 +34,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	case val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
 		return apierr.New("InvalidParameterCombination", "The parameter multiAttachEnabled is not supported for %s volumes.", kind)
 	case val(in.MultiAttachEnabled):
-		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Multi-Attach.")
+		return noMultiAttach()
 	case in.OutpostArn != nil:
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Outposts.")
 	}
@@ -50,6 +50,10 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	}
 	_, err := shapeOf(kind, *in.Size, rates)
 	return err
+}
+
+func noMultiAttach() error {
+	return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Multi-Attach. A volume has one writer: attach it to one instance, and share it from there by NFS or iSCSI.")
 }
 
 // content is what a volume begins as.

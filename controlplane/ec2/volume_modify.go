@@ -22,7 +22,7 @@ func (a *API) registerVolumeModifications(r *wire.Registry[*action.Call]) {
 func checkModifyVolume(in *gen.ModifyVolumeRequest) error {
 	switch {
 	case val(in.MultiAttachEnabled):
-		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Multi-Attach.")
+		return noMultiAttach()
 	case in.Size == nil && in.VolumeType == nil && in.Iops == nil && in.Throughput == nil && in.MultiAttachEnabled == nil:
 		return apierr.New("MissingParameter", "The request must contain the parameter size, volumeType, iops, throughput or multiAttachEnabled")
 	}

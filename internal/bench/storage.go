@@ -130,7 +130,7 @@ func fastLaunch(ctx context.Context, _ bool) (ours, baseline float64, err error)
 			}
 		}
 		return c.until(ctx, "DescribeFastLaunchImages", "ImageId.1", ami, "<state>enabled<", func() (err error) {
-			ours, baseline, err = turns(2, side("t3.micro"), side("t3a.micro"))
+			ours, baseline, err = turns(4, side("t3.micro"), side("t3a.micro"))
 			return err
 		})
 	})
