@@ -16,7 +16,7 @@ import (
 // bound the work that a hostile request can cause.
 const (
 	MaxParameters = 10_000
-	MaxDepth      = 12
+	MaxDepth      = 16
 	MaxListItems  = 1_000
 	maxName       = 512
 )
