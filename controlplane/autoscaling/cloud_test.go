@@ -36,9 +36,10 @@ const (
 // cloud has a host in each of two zones, which the test speaks for, and a launch template "web".
 type cloud struct {
 	*autoscaling.Runner
-	t     *testing.T
-	db    *store.Memory
-	later time.Duration // how far the groups' clock is ahead
+	t       *testing.T
+	db      *store.Memory
+	account string        // that calls
+	later   time.Duration // how far the groups' clock is ahead
 	// broken says that guests die instead of starting.
 	broken bool
 	sick   string // an instance that fails the checks of load balancers
@@ -54,19 +55,25 @@ func newCloud(t *testing.T) *cloud {
 		Regions:    []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 	}})}}
+	c.host("host-a", zoneA, 16)
+	c.host("host-b", zoneB, 16)
+	c.become(me)
+	return c
+}
+
+// become has a new account make the calls, with a network and a launch template of its own.
+func (c *cloud) become(account string) {
+	c.account = account
 	image := ""
 	c.update(func(tx *store.Tx) error {
-		i, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{Owner: model.Owned{Account: me, Region: region}, Name: "debian", Digest: strings.Repeat("a", 64), VirtualBytes: 1 << 30})
+		i, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{Owner: model.Owned{Account: account, Region: region}, Name: "debian", Digest: strings.Repeat("a", 64), VirtualBytes: 1 << 30})
 		if err != nil {
 			return err
 		}
 		image = i.ID
-		return ec2.EnsureAccountNetwork(tx, me, region, []string{zoneA, zoneB})
+		return ec2.EnsureAccountNetwork(tx, account, region, []string{zoneA, zoneB})
 	})
-	c.host("host-a", zoneA, 16)
-	c.host("host-b", zoneB, 16)
 	c.ok("ec2", "CreateLaunchTemplate", "LaunchTemplateName=web&LaunchTemplateData.InstanceType=t3.nano&LaunchTemplateData.ImageId="+image)
-	return c
 }
 
 func (c *cloud) host(id, zone string, vcpus int) {
@@ -98,7 +105,7 @@ func (c *cloud) call(service, name, form string) (out wire.Output, err error) {
 		return nil, err
 	}
 	err = c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
-		out, err = a.Call(&action.Call{Tx: tx, Context: context.Background(), Account: me, Region: region}, in)
+		out, err = a.Call(&action.Call{Tx: tx, Context: context.Background(), Account: c.account, Region: region}, in)
 		return err
 	})
 	return out, err

@@ -3,6 +3,7 @@ package autoscaling_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
 	gen "github.com/micacloud/mica/controlplane/wire/gen/autoscaling"
 )
 
@@ -83,4 +85,50 @@ func (s *scenario) week() {
 		s.t.Errorf("it flaps: %d instances were launched where %d would do", len(s.made), needed)
 	}
 	s.t.Logf("%d instances were launched", len(s.made))
+}
+
+// TestAThousandGroups of ten accounts grow and shrink at the same minute, by their schedules.
+func TestAThousandGroups(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCloud(t)
+		for n := range 40 {
+			c.host(fmt.Sprint("host-", n), []string{zoneA, zoneB}[n%2], 256)
+		}
+		for n := range 1000 {
+			if n%100 == 0 {
+				c.become(fmt.Sprint(200_000_000_000 + n))
+				for s := range store.Subnets.List(c.db.Stale()) {
+					if s.Account == c.account { // the pool is too small for all
+						c.ok("ec2", "ModifySubnetAttribute", "MapPublicIpOnLaunch.Value=false&SubnetId="+s.ID)
+					}
+				}
+			}
+			name := fmt.Sprint("AutoScalingGroupName=g", n)
+			c.ok("autoscaling", "CreateAutoScalingGroup", name+"&MinSize=1&MaxSize=2&LaunchTemplate.LaunchTemplateName=web&AvailabilityZones.member.1="+zoneA+"&AvailabilityZones.member.2="+zoneB)
+			c.ok("autoscaling", "PutScheduledUpdateGroupAction", name+"&ScheduledActionName=more&DesiredCapacity=2&Recurrence=10 * * * *")
+			c.ok("autoscaling", "PutScheduledUpdateGroupAction", name+"&ScheduledActionName=less&DesiredCapacity=1&Recurrence=20 * * * *")
+		}
+		c.settle()
+		serving := map[string][]string{} // the zones of each group's instances
+		c.watch = func() {
+			clear(serving)
+			now := c.db.Stale()
+			for m := range store.ScalingInstances.List(now) {
+				if m.State.Counts() {
+					serving[m.Group] = append(serving[m.Group], store.Instances.Get(now, m.ID).Zone)
+				}
+			}
+			for g := range store.ScalingGroups.List(now) {
+				if z := serving[g.ID]; len(z) != 1 && (len(z) != 2 || z[0] == z[1]) {
+					t.Fatalf("%s has instances in %v", g.Name, z)
+				}
+			}
+		}
+		for _, want := range []int{2000, 1000} {
+			c.pass(11 * time.Minute)
+			if got := len(slices.Concat(slices.Collect(maps.Values(serving))...)); got != want {
+				t.Errorf("%d instances, want %d", got, want)
+			}
+		}
+	})
 }
