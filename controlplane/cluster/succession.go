@@ -317,13 +317,18 @@ func (c *Cluster) giveNext(w http.ResponseWriter, r *http.Request) {
 // adopted writes down that a member has a certificate by the next authority.
 func (c *Cluster) adopted(w http.ResponseWriter, r *http.Request) {
 	who := callerOf(r)
-	a := underWay(c.node.Load().Stale())
+	ctx, cancel := context.WithTimeout(r.Context(), patience)
+	defer cancel()
+	v, err := c.node.Load().Read(ctx) // a server that is behind has not seen the replacement begin
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	a := underWay(v)
 	if a == nil {
 		writeJSON(w, struct{}{}) // it is over
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), patience)
-	defer cancel()
 	done(w, c.list(ctx, keyChange{ID: who.ID, Role: who.Role, Key: who.Key, CA: a.ID}))
 }
 

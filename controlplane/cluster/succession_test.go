@@ -2,9 +2,12 @@ package cluster
 
 import (
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/consensus/benchkit"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/internal/pki"
 )
@@ -33,5 +36,27 @@ func TestReplayedReplacementsChangeNothing(t *testing.T) {
 		if err := c.succeedOnce(t.Context(), &row); err != nil || ca.Digest() != newest || ca.Next() != "" || c.cfg.Member.Digest() != newest {
 			t.Errorf("entry %d: authority %s, next %q, %v", i, ca.Digest(), ca.Next(), err)
 		}
+	}
+}
+
+// TestOnlyACurrentServerHearsOfAnAdoption: a host says once that it has its new certificate. A server that may be behind must not
+// answer that no replacement is under way, or the host stays missing for good.
+func TestOnlyACurrentServerHearsOfAnAdoption(t *testing.T) {
+	n, err := benchkit.OpenNode(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := new(Cluster)
+	c.Attach(n)
+	heard := func() bool {
+		w := httptest.NewRecorder()
+		c.adopted(w, httptest.NewRequest(http.MethodPost, "/", nil))
+		return w.Code == http.StatusOK
+	}
+	if !heard() {
+		t.Error("the leader refuses")
+	}
+	if err := n.Close(); err != nil || heard() {
+		t.Errorf("a server without a leader accepts (%v)", err)
 	}
 }

@@ -81,6 +81,11 @@ func TestANewAuthorityUnderLoad(t *testing.T) {
 		p.Ready()
 	}
 	again(leader)
+	defer func() {
+		if t.Failed() {
+			t.Logf("the replacement: %+v", c.authority())
+		}
+	}()
 	testkit.Wait(t, patience, "all but the host that is off to have a certificate", func() bool {
 		now := c.authority()
 		return len(now.Missing) == 1 && now.Missing[0].ID == late.ID()
