@@ -179,8 +179,7 @@ const markEvery = time.Minute
 
 // Follow keeps the mark as new as the state until ctx ends.
 func (m *LogMark) Follow(ctx context.Context, dataDir string, n *consensus.Node) error {
-	for {
-		changed := n.Changed()
+	for range store.Commits(n, ctx.Done()) {
 		v := n.Stale()
 		var others []string
 		for s := range store.Servers.List(v) {
@@ -195,10 +194,6 @@ func (m *LogMark) Follow(ctx context.Context, dataDir string, n *consensus.Node)
 				return err
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-changed:
-		}
 	}
+	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"iter"
 	"log/slog"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -66,6 +67,7 @@ func (c *Control) loops() []Loop {
 	return []Loop{
 		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4},
 		{Name: "accounts", Keys: One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
+		{Name: "client tokens", Keys: One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
 		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
 		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Rarely: scans, Backoff: soon},
 		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
@@ -148,8 +150,7 @@ func (c *Control) Run(ctx context.Context) {
 
 // follow passes on what was written to the loops that want hints.
 func (c *Control) follow(ctx context.Context, feed *store.Follower, table []Loop, running []*loop.Loop[string]) {
-	for {
-		changed := c.DB.Changed()
+	for range store.Commits(c.DB, ctx.Done()) {
 		wrote, known := feed.Next()
 		for n, l := range table {
 			if l.Hint == nil {
@@ -161,11 +162,6 @@ func (c *Control) follow(ctx context.Context, feed *store.Follower, table []Loop
 			for _, w := range wrote {
 				l.Hint(feed.View(), w, running[n].Hint)
 			}
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return
 		}
 	}
 }
@@ -251,29 +247,43 @@ func (c *Control) now() time.Time {
 }
 
 // forgetAtOnce bounds how many client tokens one update forgets.
-const forgetAtOnce = 10_000
+const forgetAtOnce = 1000
 
-func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time) (again time.Duration, err error) {
-	err = db.Update(ctx, store.Meta{Action: "EnsureAccounts", Actor: "control"}, func(tx *store.Tx) error {
-		cutoff, forgot := tx.Now().Add(-24*time.Hour), 0
-		again = 0
-		for t := range store.ClientTokens.List(tx) {
-			if t.At.Before(cutoff) {
-				if forgot++; forgot > forgetAtOnce {
-					again = time.Millisecond
-					break
-				}
-				if err := store.ClientTokens.Delete(tx, t.ID); err != nil {
-					return err
+// forgetTokens deletes the client tokens that are older than a day. There is one for nearly each launch of that day, so
+// they are searched outside the update, where they hold nobody up.
+func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+	const life = 24 * time.Hour
+	var old []string
+	for t := range store.ClientTokens.List(db.Stale()) {
+		if now.Sub(t.At) > life {
+			old = append(old, strings.Clone(t.ID)) // without the rest of its row
+		}
+	}
+	for some := range slices.Chunk(old, forgetAtOnce) {
+		err := db.Update(ctx, store.Meta{Action: "ForgetClientTokens", Actor: "control"}, func(tx *store.Tx) error {
+			for _, id := range some {
+				if t := store.ClientTokens.Get(tx, id); t != nil && tx.Now().Sub(t.At) > life { // else it was used again
+					if err := store.ClientTokens.Delete(tx, id); err != nil {
+						return err
+					}
 				}
 			}
+			return nil
+		})
+		if err != nil {
+			return 0, err
 		}
+	}
+	return 0, nil
+}
+
+func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
+	return 0, db.Update(ctx, store.Meta{Action: "EnsureAccounts", Actor: "control"}, func(tx *store.Tx) error {
 		if err := errors.Join(lifecycle.ForgetReleased(tx), lifecycle.ForgetTasks(tx)); err != nil {
 			return err
 		}
 		return c.Ensure(tx)
 	})
-	return again, err
 }
 
 // RootAccount makes the operator's own account and its access key, from the

@@ -87,7 +87,7 @@ func TestTokensExpire(t *testing.T) {
 			}
 			return store.ClientTokens.Put(tx, &model.ClientToken{ID: "a/r/RunInstances/t", At: tx.Now()})
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: time.Minute, Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: 5 * time.Second, Ensure: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithTimeout(t.Context(), 25*time.Hour)
 		defer cancel()
 		var wg sync.WaitGroup

@@ -12,8 +12,8 @@ import (
 // migrations yields the boots that guests move to.
 func migrations(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for b := range store.Boots.List(v) {
-			if b.Incoming() && !yield(b.ID) {
+		for b := range store.Boots.By(v, "waiting", "incoming") {
+			if !yield(b.ID) {
 				return
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 )
 
@@ -14,15 +15,21 @@ func (c *Control) fenced(host string) bool { return c.Fenced != nil && c.Fenced(
 // lost yields the instances that their hosts have lost.
 func (c *Control) lost(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for h := range store.Hosts.List(v) {
-			if h.Storage == "" {
-				continue // nothing of it can be started elsewhere
-			}
-			for b := range store.Boots.By(v, "host", h.ID) {
+		each := func(boots iter.Seq[*model.Boot]) bool {
+			for b := range boots {
 				i := store.Instances.Get(v, b.Instance)
 				if i != nil && i.Epoch == b.Epoch && lifecycle.Lost(v, i, c.fenced) && !yield(i.ID) {
-					return
+					return false
 				}
+			}
+			return true
+		}
+		if !each(store.Boots.By(v, "waiting", "fenced")) {
+			return
+		}
+		for h := range store.Hosts.List(v) { // without shared storage nothing of a host can be started elsewhere
+			if h.Storage != "" && c.fenced(h.ID) && !each(store.Boots.By(v, "host", h.ID)) {
+				return
 			}
 		}
 	}

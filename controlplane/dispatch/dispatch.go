@@ -19,7 +19,6 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/controlplane/balancing"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
@@ -335,74 +334,6 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 	}
 }
 
-// report writes what a host says, each boot in an update of its own: one that is refused
-// must not hold up the others.
-func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
-	host := ses.host
-	meta := store.Meta{Action: "Report", Actor: host}
-	for _, b := range r.Boots {
-		st := fromStatus(b)
-		if at, ok := ses.committed(st); ok {
-			st.Steps = append(st.Steps, model.BootEvent{Name: "committed", At: at.UTC()})
-		}
-		err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.ReportBoot(tx, host, st) })
-		if errors.Is(err, lifecycle.ErrUnknownBoot) {
-			continue // it is among the report's kept guests, or its end was heard before
-		}
-		if errors.Is(err, lifecycle.ErrStale) {
-			s.Log.Warn("refused a report of an old boot", "host_id", host, "instance_id", b.InstanceId, "boot", b.Epoch)
-			continue
-		}
-		if err != nil {
-			return err
-		}
-	}
-	for _, v := range r.Volumes {
-		err := s.DB.Update(ctx, meta, func(tx *store.Tx) error {
-			return lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{ID: v.Id, State: volumeStates[v.State], Message: v.Message, SizeGiB: int(v.SizeGib), Arrived: v.Arrived, Impaired: v.Impaired, Loading: v.Loading, Loaded: int(v.Loaded)})
-		})
-		if err != nil && !errors.Is(err, lifecycle.ErrStale) {
-			return err
-		}
-	}
-	for _, n := range r.Nats {
-		err := s.DB.Update(ctx, meta, func(tx *store.Tx) error {
-			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
-		})
-		if err != nil && !errors.Is(err, lifecycle.ErrStale) {
-			return err
-		}
-	}
-	for _, n := range r.Nodes {
-		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) }); err != nil {
-			return err
-		}
-	}
-	for _, t := range r.Templates {
-		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) }); err != nil {
-			return err
-		}
-	}
-	if err := s.reportSnapshots(ctx, host, r.Snapshots); err != nil {
-		return err
-	}
-	if h := r.Host; h != nil {
-		err := s.DB.Update(ctx, meta, func(tx *store.Tx) error {
-			if !s.current(ses) {
-				return nil // what the newer session has said counts, and nothing in this tells that it is older
-			}
-			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
-				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
-				Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
-			})
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return s.strays(ctx, ses, r.Kept)
-}
-
 // note remembers when boots that are new to the host were there, committed.
 func (s *session) note(u *agentpb.Update, now time.Time) {
 	s.mu.Lock()
@@ -426,25 +357,6 @@ func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 		delete(s.sent, id)
 	}
 	return at, ok
-}
-
-var volumeStates = map[agentpb.VolumeStatus_State]string{
-	agentpb.VolumeStatus_CREATED: "created", agentpb.VolumeStatus_DELETED: "deleted", agentpb.VolumeStatus_FAILED: "failed",
-}
-
-func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
-	out := lifecycle.BootReport{
-		Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(b.Phase), Cause: model.EndCause(b.Cause), Guarded: b.Guarded, Impaired: b.Impaired,
-		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
-		Reason: model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
-	}
-	for _, t := range b.Attachments {
-		out.Attachments = append(out.Attachments, lifecycle.AttachmentReport{ID: t.Id, Gone: t.State == agentpb.AttachmentStatus_DETACHED})
-	}
-	for _, st := range b.Steps {
-		out.Steps = append(out.Steps, model.BootEvent{Name: st.Name, At: time.Unix(0, st.AtUnixNano).UTC(), Detail: st.Detail})
-	}
-	return out
 }
 
 // Watch marks hosts up and down as their leases run, until ctx ends. A host gets a full

@@ -140,14 +140,8 @@ func (s *sets) soil(c cell) {
 
 // run follows the state until stop is closed.
 func (s *sets) run(db store.DB, stop <-chan struct{}) {
-	for {
-		changed := db.Changed() // before the look, so that nothing is missed
+	for range store.Commits(db, stop) {
 		s.turn()
-		select {
-		case <-changed:
-		case <-stop:
-			return
-		}
 	}
 }
 

@@ -1,8 +1,6 @@
 package dispatch
 
 import (
-	"context"
-	"errors"
 	"strings"
 	"time"
 
@@ -72,20 +70,11 @@ var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
 	agentpb.SnapshotStatus_FAILED: model.SnapshotError, agentpb.SnapshotStatus_GONE: model.SnapshotDeleted,
 }
 
-// reportSnapshots writes what a host says of snapshots.
-func (s *Server) reportSnapshots(ctx context.Context, host string, all []*agentpb.SnapshotStatus) error {
-	for _, x := range all {
-		err := s.DB.Update(ctx, store.Meta{Action: "Report", Actor: host}, func(tx *store.Tx) error {
-			return lifecycle.ReportSnapshot(tx, host, lifecycle.SnapshotReport{
-				ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
-				SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode,
-			})
-		})
-		if err != nil && !errors.Is(err, lifecycle.ErrStale) {
-			return err
-		}
+func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
+	return lifecycle.SnapshotReport{
+		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
+		SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode,
 	}
-	return nil
 }
 
 // minute is a time as hosts tell it; zero is none.

@@ -178,6 +178,15 @@ var (
 	Boots = Define("boots", func(r *model.Boot) string { return r.ID },
 		by("instance", func(r *model.Boot) string { return r.Instance }),
 		by("host", func(r *model.Boot) string { return r.Host }),
+		by("waiting", func(r *model.Boot) string { // the few that control loops look for
+			switch {
+			case r.Incoming():
+				return "incoming"
+			case r.Phase >= model.PhaseEnded && r.Cause == model.EndFenced:
+				return "fenced"
+			}
+			return ""
+		}),
 		by("spot", func(r *model.Boot) string { // by host, while they hold room
 			if !r.Spot || r.Phase >= model.PhaseEnded {
 				return ""
