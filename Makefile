@@ -74,7 +74,7 @@ soak-all: host guests build ## (root) the tests again and again until one fails,
 
 SHOTS ?= shots
 console-shots: host build ## (root) pictures of the console's pages in SHOTS, to be looked at
-	MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -run TestConsoleShots ./internal/e2e
+	MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/e2e
 
 demo: ## (root) one host, one Debian guest, from nothing
 	deploy/demo.sh

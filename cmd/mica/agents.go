@@ -20,6 +20,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 
 	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/doctor"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
@@ -190,6 +191,11 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
+	base.Diagnose = func(ctx context.Context) []doctor.Check {
+		running := doctorConfig(cfg)
+		running.Listen = nil // who runs has its ports
+		return doctor.Run(ctx, running)
+	}
 	return []agent.Config{base}, nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/iam"
+	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -28,6 +29,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
 		API: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
+		Preview: services.Preview{Registry: s.registry},
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)
 		},

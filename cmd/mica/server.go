@@ -17,6 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/assembly"
 	"github.com/micacloud/mica/controlplane/auth"
@@ -39,6 +40,7 @@ import (
 	"github.com/micacloud/mica/controlplane/ssm"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/trail"
+	"github.com/micacloud/mica/controlplane/wire"
 	"github.com/micacloud/mica/hostagent/dns"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/pki"
@@ -54,6 +56,7 @@ type serverProcess struct {
 	dispatch  *dispatch.Server
 	agents    *grpc.Server
 	front     *server.Server
+	registry  *wire.Registry[*action.Call]
 	admin     *server.Admin
 	operator  *adminapi.API
 	metrics   *prometheus.Registry
@@ -129,7 +132,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
 		Callers: server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
 		Services: services.Deps{EC2: ec2.Deps{
-			Regions: s.regions(), Types: types, PublicPool: cfg.pool, Console: s.console, Variables: s.dispatch.Variables,
+			Regions: s.regions(), Types: types, PublicPool: cfg.pool, Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
 			Placement: cfg.policy(), Quotas: cfg.quotas, RequireTokens: cfg.Metadata == "required",
 			ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
 		}, SSM: ssm.Deps{Publisher: cfg.AccountID}, CloudTrail: cloudtrail.Deps{Lookup: s.lookupCalls}, Events: events.Deps{Target: targets.Check}, Keys: s.keys, EBS: ebs.Deps{Command: s.dispatch.Command, Keys: s.keys},
@@ -139,12 +142,13 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.bus, s.front = parts.DB, parts.Front
+	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Registry
 	s.admin = server.NewAdmin(s.log)
 	s.operator = &adminapi.API{
 		WriteState: s.writeState, Keys: s.keys,
 		Placement: cfg.policy(), Quotas: s.quotas(types),
 		DB: s.bus, Hosts: s.dispatch, Log: s.log, Status: func() any { return s.node.Status() }, ReadLog: s.readLog,
+		RecentLog: func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) }, Programs: s.dispatch.Programs,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut,
 		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {
 			return services.Explain(parts.Registry, v, cfg.regionNames(), services.Question{Who: who, Action: action, Resource: resource, Given: given})

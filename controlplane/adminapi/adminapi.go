@@ -68,6 +68,10 @@ type API struct {
 	EnsureAccount func(tx *store.Tx, account string) error
 	// ReadLog calls fn for the audit log's records, oldest first, until it errs.
 	ReadLog func(ctx context.Context, fn func(record any) error) error
+	// RecentLog returns the log's newest records, or the newest that wrote a row.
+	RecentLog func(ctx context.Context, row string) (any, error)
+	// Programs returns the versions of the connected agents, by host; nil knows none.
+	Programs func() map[string]string
 	// ShutOut revokes what a removed host could prove itself by; nil if there is nothing.
 	ShutOut func(tx *store.Tx, host string) error
 	// ExplainAccess says what decides somebody's call. given has condition keys of the request.
@@ -142,6 +146,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/path", answer(a.path))
 	handle("POST /v1/path", answer(a.live))
 	handle("GET /v1/log", a.log)
+	handle("GET /v1/log/recent", answer(func(r *http.Request) (any, error) { return a.RecentLog(r.Context(), r.URL.Query().Get("row")) }))
 }
 
 // answer makes a handler of a function whose result is sent as JSON.

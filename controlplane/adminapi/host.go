@@ -12,11 +12,13 @@ import (
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/hosts", answer(a.hosts))
 	handle("GET /v1/hosts/{id}", answer(a.host))
+	handle("GET /v1/hosts/{id}/doctor", answer(a.diagnose))
 	handle("PATCH /v1/hosts/{id}", answer(a.setHost))
 	handle("POST /v1/hosts/{id}/cordon", answer(a.onHost("CordonHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Cordon(tx, id, true) })))
 	handle("POST /v1/hosts/{id}/uncordon", answer(a.onHost("UncordonHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Cordon(tx, id, false) })))
@@ -36,6 +38,7 @@ type HostView struct {
 	Owner             string // of the dedicated instances on it, or of the Dedicated Host
 	Trouble           string // why boots are not placed there, or one at a time
 	Waits             string // which word of the host's waits for the operator
+	Program           string `json:",omitempty"` // the version of its agent, while that is connected
 }
 
 // State is a word on whether the host takes instances.
@@ -80,10 +83,29 @@ func (a *API) hosts(r *http.Request) (any, error) {
 		return nil, err
 	}
 	out := []HostView{}
+	var programs map[string]string
+	if a.Programs != nil {
+		programs = a.Programs()
+	}
 	for h := range store.Hosts.List(v) {
-		out = append(out, hostView(v, h))
+		row := hostView(v, h)
+		row.Program = programs[h.ID]
+		out = append(out, row)
 	}
 	return out, nil
+}
+
+// diagnose has a host run the checks of `mica doctor`.
+func (a *API) diagnose(r *http.Request) (any, error) {
+	h, err := findHost(a.DB.Stale(), r.PathValue("id"))
+	if err != nil {
+		return nil, err
+	}
+	reply, err := a.Hosts.Command(r.Context(), h.ID, &agentpb.Command{Kind: &agentpb.Command_Diagnose{Diagnose: &agentpb.Diagnose{}}})
+	if err != nil {
+		return nil, apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "%s was not checked: %v", h.Name, err)
+	}
+	return json.RawMessage(reply.Data), nil
 }
 
 // findHost returns the host of an id or a name.

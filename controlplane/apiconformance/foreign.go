@@ -149,6 +149,7 @@ var Foreign = map[string][]string{
 	"DescribeVpcs":               {"InvalidVpcID.NotFound VpcId.1={vpc}", "OK Filter.1.Name=owner-id&Filter.1.Value.1={account}"},
 	"DescribeInstanceStatus":     {"InvalidInstanceID.NotFound InstanceId.1={i}", "InvalidInstanceID.NotFound IncludeAllInstances=true&InstanceId.1={own:i}&InstanceId.2={i}"},
 	"GetInstanceUefiData":        {"InvalidInstanceID.NotFound InstanceId={i}"},
+	"GetConsoleScreenshot":       {"InvalidInstanceID.NotFound InstanceId={i}"},
 	"GetConsoleOutput":           {"InvalidInstanceID.NotFound InstanceId={i}"},
 	"ModifyImageAttribute":       {"InvalidAMIID.NotFound ImageId={ami}&LaunchPermission.Add.1.UserId={own:account}", "AuthFailure ImageId={shared}&Description.Value=mine"},
 	"ModifyInstanceAttribute":    {"InvalidInstanceID.NotFound InstanceId={i}&DisableApiTermination.Value=true", "InvalidGroup.NotFound InstanceId={own:i}&GroupId.1={sg}", "InvalidGroup.NotFound InstanceId={own:i}&GroupId.1={own:sg}&GroupId.2={sg}"},

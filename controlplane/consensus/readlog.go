@@ -1,10 +1,12 @@
 package consensus
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -51,7 +53,7 @@ func ReadLog(dir string, fn func(LogRecord) error) error {
 	}
 	last, err := w.LastIndex()
 	if err == nil {
-		err = readLog(w, last, fn)
+		err = readLog(w, 1, last, fn)
 	}
 	return errors.Join(err, w.Close(), unlock())
 }
@@ -59,16 +61,42 @@ func ReadLog(dir string, fn func(LogRecord) error) error {
 // ReadLog gives every committed change set in this node's log to fn, oldest first, until fn
 // returns an error.
 func (n *Node) ReadLog(fn func(LogRecord) error) error {
-	return readLog(n.disk.logs, n.raft.CommitIndex(), fn)
+	return readLog(n.disk.logs, 1, n.raft.CommitIndex(), fn)
 }
 
-func readLog(logs raft.LogStore, last uint64, fn func(LogRecord) error) error {
+// recent is how many records RecentLog returns at most, and how many rows of each.
+const recent = 20
+
+// RecentLog returns the newest committed change sets, oldest first, with the keys of their rows and not the rows. Given
+// a row's key, it searches the whole log for those that wrote that row, or one below it such as an instance's boots.
+func (n *Node) RecentLog(ctx context.Context, row string) ([]LogRecord, error) {
+	from, last := uint64(1), n.raft.CommitIndex()
+	if row == "" {
+		from = last - min(last, 10*recent) // many entries have no change set
+	}
+	out := []LogRecord{}
+	err := readLog(n.disk.logs, from, last, func(r LogRecord) error {
+		var keys []LogRow
+		for _, x := range r.Rows {
+			if len(keys) < recent && (row == "" || x.ID == row || strings.HasPrefix(x.ID, row+"/")) {
+				keys = append(keys, LogRow{Table: x.Table, ID: x.ID, Deleted: x.Deleted})
+			}
+		}
+		if r.Rows = keys; len(keys) > 0 || row == "" {
+			out = append(out[max(0, len(out)+1-recent):], r)
+		}
+		return ctx.Err()
+	})
+	return out, err
+}
+
+func readLog(logs raft.LogStore, from, last uint64, fn func(LogRecord) error) error {
 	first, err := logs.FirstIndex()
 	if err != nil {
 		return err
 	}
 	var at store.Version // as far as the log tells: where it begins, nobody knows
-	for i := max(first, 1); i <= last; i++ {
+	for i := max(first, from, 1); i <= last; i++ {
 		var l raft.Log
 		if err := logs.GetLog(i, &l); err != nil {
 			// A running node may have cut the log behind a snapshot by now.

@@ -25,7 +25,8 @@ type Config struct {
 	Account  string
 	Operator func(ctx context.Context) (net.Conn, error)
 	// SignIn checks a password, and returns whose it is. Its errors are *apierr.Error.
-	SignIn func(ctx context.Context, in Login) (*action.Identity, error)
+	SignIn  func(ctx context.Context, in Login) (*action.Identity, error)
+	Preview Preview
 	// Until ends what lasts, such as streams, so that the server can go down.
 	Until context.Context
 	Now   func() time.Time // nil is time.Now
@@ -63,6 +64,9 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"session", c.signIn)
 	mux.HandleFunc("DELETE "+prefix+"session", c.signOut)
 	mux.HandleFunc("POST "+prefix+"api/{region}/{service}/{path...}", c.signed(c.call))
+	mux.HandleFunc("POST "+prefix+"same/{region}/{service}", c.signed(c.sameAs))
+	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.planLaunch))
+	mux.HandleFunc("POST "+prefix+"user-data", c.signed(checkUserData))
 	mux.HandleFunc("GET "+prefix+"issuer", c.issuerOf)
 	mux.HandleFunc("GET "+prefix+"sessions", c.signed(c.listSessions))
 	mux.HandleFunc("DELETE "+prefix+"sessions/{id}", c.signed(c.endSession))

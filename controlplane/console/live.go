@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
@@ -129,6 +128,14 @@ var others = []func(store.Write) string{
 	accountOf(store.Subnets, func(r *model.Subnet) string { return r.Account }),
 	accountOf(store.RouteTables, func(r *model.RouteTable) string { return r.Account }),
 	accountOf(store.Identities, func(r *model.Identity) string { return r.Account }),
+	accountOf(store.KeyPairs, func(r *model.KeyPair) string { return r.Account }),
+	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
+	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
+	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),
+	accountOf(store.ScalingGroups, func(r *model.ScalingGroup) string { return r.Account }),
+	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
+	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),
+	accountOf(store.SpotRequests, func(r *model.SpotRequest) string { return r.Account }),
 	accountOf(store.Hosts, func(*model.Host) string { return everybody }),
 }
 
@@ -194,34 +201,4 @@ func (c *Console) lastStart(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	answer(w, out)
-}
-
-// operate passes on what only the operator may see and do.
-func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
-	path := r.PathValue("path")
-	if !c.isOperator(of(r)) {
-		http.Error(w, "only the operator's root sees hosts", http.StatusForbidden)
-		return
-	}
-	if !operatorMay(r.Method, path) {
-		http.Error(w, "the console has no such page", http.StatusNotFound)
-		return
-	}
-	r.URL.Path = "/v1/" + path
-	r.Header.Del("Cookie")
-	c.operator.ServeHTTP(w, r)
-}
-
-// operatorMay lists what the pages need of the operator's API. What has secrets is not in it.
-func operatorMay(method, path string) bool {
-	parts := strings.Split(path, "/")
-	switch {
-	case method == http.MethodGet:
-		return path == "hosts" || path == "instances" || path == "cluster" || path == "access/explain" || len(parts) == 2 && (parts[0] == "hosts" || parts[0] == "instances")
-	case method == http.MethodPost && len(parts) == 3 && parts[0] == "hosts":
-		return parts[2] == "cordon" || parts[2] == "uncordon" || parts[2] == "drain"
-	case method == http.MethodPost && len(parts) == 3 && parts[0] == "instances":
-		return parts[2] == "migrate"
-	}
-	return false
 }

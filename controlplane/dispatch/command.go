@@ -102,6 +102,12 @@ func (s *Server) Variables(ctx context.Context, host, instance string) ([]byte, 
 	return r.Data, nil
 }
 
+// Screenshot returns a JPEG of a guest's screen.
+func (s *Server) Screenshot(ctx context.Context, host, instance string) ([]byte, error) {
+	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Screenshot{Screenshot: &agentpb.Screenshot{InstanceId: instance}}})
+	return r.GetData(), err
+}
+
 // Explain returns what a host has of an instance: domain XML, links, rules, and the
 // commands that show them, as JSON.
 func (s *Server) Explain(ctx context.Context, host, instance string) ([]byte, error) {

@@ -63,7 +63,9 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		})
 	}
 	for _, n := range r.Nats {
-		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE) })
+		out = append(out, func(tx *store.Tx) error {
+			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
+		})
 	}
 	for _, n := range r.Nodes {
 		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) })

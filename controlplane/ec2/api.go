@@ -56,6 +56,8 @@ type Deps struct {
 	// and for when that was: the newest if latest, else the last that was kept. The
 	// instance may have no host; then data is empty. Nil answers Unsupported.
 	Console func(ctx context.Context, hostID, instanceID string, latest bool) (data []byte, at time.Time, err error)
+	// Screenshot asks an instance's host for a JPEG of its screen. Nil is for a cloud without hosts.
+	Screenshot func(ctx context.Context, hostID, instanceID string) ([]byte, error)
 	// Variables asks an instance's host for those of its firmware, in EC2's form. Nil is for a cloud without hosts.
 	Variables func(ctx context.Context, hostID, instanceID string) ([]byte, error)
 }

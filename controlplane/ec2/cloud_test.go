@@ -64,6 +64,7 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud
 		Console: func(_ context.Context, host, instance string, latest bool) ([]byte, time.Time, error) {
 			return c.console(host, instance, latest)
 		},
+		Screenshot: func(context.Context, string, string) ([]byte, error) { return []byte("JPEG"), nil },
 		Variables: func(_ context.Context, host, instance string) ([]byte, error) {
 			return []byte(host + " " + instance), nil
 		},

@@ -18,6 +18,7 @@ import (
 func (a *API) registerInstances(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeInstances", Resource: "instance"}, a.describeInstances)
 	wire.Handle(r, wire.Spec{Name: "GetConsoleOutput", Resource: "instance"}, a.getConsoleOutput)
+	wire.Handle(r, wire.Spec{Name: "GetConsoleScreenshot", Hosts: true, Resource: "instance", Partial: "WakeUp presses no key"}, a.getConsoleScreenshot)
 	wire.Handle(r, wire.Spec{Name: "DescribeInstanceCreditSpecifications", Resource: "instance"}, a.describeCredits)
 }
 
@@ -305,6 +306,23 @@ func (a *API) getConsoleOutput(c *action.Call, in *gen.GetConsoleOutputRequest) 
 	}
 	out.Output = new(base64.StdEncoding.EncodeToString(data))
 	return out, nil
+}
+
+func (a *API) getConsoleScreenshot(c *action.Call, in *gen.GetConsoleScreenshotRequest) (*gen.GetConsoleScreenshotResult, error) {
+	i, err := getInstance(c, in.InstanceId)
+	switch {
+	case err != nil:
+		return nil, err
+	case i.state != model.StateRunning || i.boot == nil:
+		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not running, and has no screen.", i.ID)
+	case a.deps.Screenshot == nil:
+		return nil, apierr.New("UnsupportedOperation", "This server has no way to the hosts.")
+	}
+	picture, err := a.deps.Screenshot(c, i.boot.Host, i.ID)
+	if err != nil {
+		return nil, apierr.WithStatus(503, "Unavailable", "The screen of instance '%s' cannot be read: %v", i.ID, err)
+	}
+	return &gen.GetConsoleScreenshotResult{InstanceId: &i.ID, ImageData: new(base64.StdEncoding.EncodeToString(picture))}, nil
 }
 
 var creditFilters = wire.FilterTable[*instanceRow]{Fields: map[string]func(*instanceRow) []string{

@@ -24,6 +24,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/blockserver"
 	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/doctor"
 	"github.com/micacloud/mica/hostagent/firmware"
 	"github.com/micacloud/mica/hostagent/guardian"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -117,6 +118,8 @@ type Config struct {
 	// without: no guest moves from here, nor to here.
 	Peers     migrate.Peers
 	Migration string
+	// Diagnose returns what `mica doctor` finds on this host; nil on a simulated one.
+	Diagnose func(context.Context) []doctor.Check
 	// Metrics is where the host's counters go; nil drops them.
 	Metrics prometheus.Registerer
 	Log     *slog.Logger
@@ -160,6 +163,8 @@ type Agent struct {
 	control    atomic.Pointer[grpc.ClientConn] // to the server that this host has a session with
 	keys       dataKeys
 	measured   inbox // by the nodes of load balancers
+
+	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
 }
 
 // network is what the agent needs of the host's network besides what boots need.

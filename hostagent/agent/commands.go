@@ -31,6 +31,10 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		err = a.openConsole(ctx, conn, k.OpenConsole)
 	case *agentpb.Command_OpenScreen:
 		err = a.openScreen(ctx, conn, k.OpenScreen)
+	case *agentpb.Command_Screenshot:
+		reply.Data, err = a.screenshot(ctx, k.Screenshot.InstanceId)
+	case *agentpb.Command_Diagnose:
+		reply.Data, err = a.diagnose(ctx)
 	case *agentpb.Command_OpenTunnel:
 		err = a.openTunnel(ctx, conn, k.OpenTunnel)
 	case *agentpb.Command_Explain:
@@ -84,24 +88,54 @@ func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agent
 // errNoScreen is for people, who read it beside the guest's serial console.
 var errNoScreen = errors.New("this guest was started without a screen: it gets one when it is stopped and started")
 
-// openScreen joins a tunnel to the guest's screen.
-func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenScreen) error {
+// dialScreen connects to the VNC server of a guest's QEMU.
+func (a *Agent) dialScreen(ctx context.Context, instance string) (net.Conn, error) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.Describer)
 	if !ok {
-		return errNoScreen
+		return nil, errNoScreen
 	}
-	d, err := h.Describe(ctx, c.InstanceId)
+	d, err := h.Describe(ctx, instance)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if d.Screen == "" {
-		return errNoScreen
+		return nil, errNoScreen
 	}
 	guest, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "unix", d.Screen)
 	if err != nil {
-		return fmt.Errorf("the guest's screen: %w", err)
+		return nil, fmt.Errorf("the guest's screen: %w", err)
+	}
+	return guest, nil
+}
+
+// openScreen joins a tunnel to the guest's screen.
+func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenScreen) error {
+	guest, err := a.dialScreen(ctx, c.InstanceId)
+	if err != nil {
+		return err
 	}
 	return join(ctx, conn, c.Tunnel, guest)
+}
+
+func (a *Agent) screenshot(ctx context.Context, instance string) ([]byte, error) {
+	a.screenshots.Lock()
+	defer a.screenshots.Unlock()
+	guest, err := a.dialScreen(ctx, instance)
+	if err != nil {
+		return nil, err
+	}
+	defer guest.Close()
+	if err := guest.SetDeadline(time.Now().Add(5 * time.Second)); err != nil {
+		return nil, err
+	}
+	return console.Screenshot(guest)
+}
+
+func (a *Agent) diagnose(ctx context.Context) ([]byte, error) {
+	if a.cfg.Diagnose == nil {
+		return nil, errors.New("a simulated host has nothing to check")
+	}
+	return json.Marshal(a.cfg.Diagnose(ctx))
 }
 
 // openTunnel connects to an address of a VPC from an endpoint there, and dials back to the server.

@@ -234,9 +234,12 @@ func TestConsoleIsAccessible(t *testing.T) {
 	b.Accessible(string(axe), "/")
 	b.SignIn()
 	b.Accessible(string(axe), "/")
-	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--tag-specifications", "ResourceType=instance,Tags=[{Key=Name,Value="+strings.Repeat("long", 60)+"}]")
+	image := m.ImportTiny()
+	m.Run("--image-id", image, "--instance-type", "t3.nano", "--count", "5") // so that lists have their tools
+	id := m.Run("--image-id", image, "--instance-type", "t3.nano", "--tag-specifications", "ResourceType=instance,Tags=[{Key=Name,Value="+strings.Repeat("long", 60)+"}]")
 	m.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
-	for _, page := range []string{"/", "/instances", "/launch", "/network", "/storage", "/images", "/access", "/access/users/amy", "/account", "/account/quotas", "/account/sessions", "/learn", "/learn/partition-the-leader", "/hosts", "/network/addresses", "/network/reach", "/network/rules", "/network/subnets", "/instances/" + id, "/instances/" + id + "/screen", "/instances/" + id + "/hood"} {
+	m.elastic(image)
+	for _, page := range []string{"/", "/find?q=web", "/scaling", "/scaling/" + Region + "/web", "/monitoring", "/monitoring/jobs", "/instances", "/launch", "/network", "/storage", "/images", "/access", "/access/users/amy", "/account", "/account/quotas", "/account/sessions", "/learn", "/learn/partition-the-leader", "/hosts", "/network/addresses", "/network/reach", "/network/rules", "/network/subnets", "/instances/" + id, "/instances/" + id + "/screen", "/instances/" + id + "/hood"} {
 		b.Accessible(string(axe), page)
 	}
 }
@@ -316,6 +319,7 @@ func TestConsoleTypes(t *testing.T) {
 		b.Shot(filepath.Join(dir, "graphs.png"), 1440, 900, false)
 	}
 	b.Click("Under the hood")
+	b.Sees("ec2:RunInstances") // the log's entries
 	b.Sees("<domain type=")
 	b.Sees("ip netns exec con-vpc-")
 	var missing int
@@ -325,54 +329,27 @@ func TestConsoleTypes(t *testing.T) {
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
 		b.Shot(filepath.Join(dir, "hood.png"), 1440, 1800, false)
 	}
-	for _, s := range b.Trouble {
-		t.Error(s)
-	}
-}
 
-// TestConsoleShots takes pictures of the console's pages, to be looked at: `make console-shots`.
-func TestConsoleShots(t *testing.T) {
-	dir := os.Getenv("MICA_SHOTS")
-	if dir == "" {
-		t.Skip("it asserts nothing: make console-shots")
+	// In the list, its screen has light text on black.
+	b.Do(chromedp.Navigate(b.At("/instances")))
+	b.Click("Columns")
+	var light float64
+	b.Do(chromedp.Click(`//label[.="Screen"]`), chromedp.Poll(`(document.querySelector(".shot img")?.naturalWidth ?? 0) > 100`, nil, chromedp.WithPollingTimeout(0)), chromedp.Evaluate(`(() => {
+		const img = document.querySelector(".shot img"), c = new OffscreenCanvas(img.naturalWidth, img.naturalHeight).getContext("2d");
+		c.drawImage(img, 0, 0);
+		return c.getImageData(0, 0, img.naturalWidth, img.naturalHeight).data.filter((v, n) => n % 4 === 0 && v > 100).length / img.naturalWidth / img.naturalHeight;
+	})()`, &light))
+	if light == 0 || light > 0.5 {
+		t.Errorf("%.1f%% of the screenshot are light", 100*light)
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		t.Fatal(err)
+	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
+		b.Shot(filepath.Join(dir, "screenshots.png"), 1440, 500, false)
 	}
-	m := Start(t, Options{Sim: true})
-	b := m.Browser()
-	shoot := func(name, path string) {
-		for _, size := range []struct{ w, h int }{{1440, 900}, {390, 844}} {
-			for _, dark := range []bool{false, true} {
-				if path != "" {
-					b.Do(chromedp.Navigate(b.At(path)), chromedp.Sleep(1e9))
-				}
-				b.Shot(filepath.Join(dir, fmt.Sprintf("%s-%d-%v.png", name, size.w, map[bool]string{false: "light", true: "dark"}[dark])), size.w, size.h, dark)
-			}
-		}
-	}
-	b.Sees("Sign in")
-	shoot("signin", "")
-	b.SignIn()
-	shoot("empty", "/")
-	shoot("launch-empty", "/launch")
-	ami := m.ImportTiny()
-	m.MustAWS(nil, "ec2", "create-key-pair", "--key-name", "me")
-	name := func(n string) string { return "ResourceType=instance,Tags=[{Key=Name,Value=" + n + "}]" }
-	var ids []string
-	for _, n := range []string{"git", "wiki", "db-1", "db-2", "名前のとても長いインスタンス-with-a-name-that-goes-on-and-on-and-on-for-ever-and-a-day"} {
-		ids = append(ids, m.Run("--image-id", ami, "--instance-type", "t3.micro", "--key-name", "me", "--tag-specifications", name(n)))
-	}
-	m.MustAWS(nil, "ec2", "run-instances", "--image-id", ami, "--instance-type", "t3.nano", "--count", "40", "--tag-specifications", name("web"))
-	m.MustAWS(nil, "ec2", "stop-instances", "--instance-ids", ids[3])
-	m.WaitState(ids[3], "stopped")
-	shoot("home", "/")
-	shoot("instances", "/instances")
-	shoot("instance", "/instances/"+ids[0])
-	shoot("launch", "/launch")
-	m.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
-	for _, page := range []string{"hosts", "network", "network/reach", "network/rules", "network/subnets", "network/addresses", "storage", "images", "access", "account", "account/quotas", "account/sessions", "learn", "learn/lose-a-host"} {
-		shoot(strings.ReplaceAll(page, "/", "-"), "/"+page)
+	b.Do(chromedp.Navigate(b.At("/hosts")))
+	b.Click("Check")
+	b.Sees("checks passed")
+	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
+		b.Shot(filepath.Join(dir, "doctor.png"), 1440, 900, false)
 	}
 	for _, s := range b.Trouble {
 		t.Error(s)

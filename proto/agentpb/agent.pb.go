@@ -6090,6 +6090,8 @@ type Command struct {
 	//	*Command_OpenScreen
 	//	*Command_ReadVariables
 	//	*Command_OpenTunnel
+	//	*Command_Screenshot
+	//	*Command_Diagnose
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6283,6 +6285,24 @@ func (x *Command) GetOpenTunnel() *OpenTunnel {
 	return nil
 }
 
+func (x *Command) GetScreenshot() *Screenshot {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_Screenshot); ok {
+			return x.Screenshot
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetDiagnose() *Diagnose {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_Diagnose); ok {
+			return x.Diagnose
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -6351,6 +6371,14 @@ type Command_OpenTunnel struct {
 	OpenTunnel *OpenTunnel `protobuf:"bytes,410,opt,name=open_tunnel,json=openTunnel,proto3,oneof"`
 }
 
+type Command_Screenshot struct {
+	Screenshot *Screenshot `protobuf:"bytes,500,opt,name=screenshot,proto3,oneof"`
+}
+
+type Command_Diagnose struct {
+	Diagnose *Diagnose `protobuf:"bytes,501,opt,name=diagnose,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -6383,6 +6411,92 @@ func (*Command_ReadVariables) isCommand_Kind() {}
 
 func (*Command_OpenTunnel) isCommand_Kind() {}
 
+func (*Command_Screenshot) isCommand_Kind() {}
+
+func (*Command_Diagnose) isCommand_Kind() {}
+
+// Screenshot asks for a picture of a guest's screen. The reply's data is a JPEG.
+type Screenshot struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	InstanceId    string                 `protobuf:"bytes,1,opt,name=instance_id,json=instanceId,proto3" json:"instance_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Screenshot) Reset() {
+	*x = Screenshot{}
+	mi := &file_agent_proto_msgTypes[65]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Screenshot) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Screenshot) ProtoMessage() {}
+
+func (x *Screenshot) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[65]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
+func (*Screenshot) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{65}
+}
+
+func (x *Screenshot) GetInstanceId() string {
+	if x != nil {
+		return x.InstanceId
+	}
+	return ""
+}
+
+// Diagnose asks for what `mica doctor` finds on the host. The reply's data is that in JSON.
+type Diagnose struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Diagnose) Reset() {
+	*x = Diagnose{}
+	mi := &file_agent_proto_msgTypes[66]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Diagnose) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Diagnose) ProtoMessage() {}
+
+func (x *Diagnose) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[66]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
+func (*Diagnose) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{66}
+}
+
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
 type ReadVariables struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6393,7 +6507,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6405,7 +6519,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6418,7 +6532,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -6439,7 +6553,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6451,7 +6565,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6464,7 +6578,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -6487,7 +6601,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6499,7 +6613,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6512,7 +6626,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *KeepState) GetName() string {
@@ -6557,7 +6671,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6569,7 +6683,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6582,7 +6696,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -6629,7 +6743,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6641,7 +6755,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6654,7 +6768,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -6710,7 +6824,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6722,7 +6836,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6735,7 +6849,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -6771,7 +6885,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6783,7 +6897,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6796,7 +6910,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -6833,7 +6947,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6845,7 +6959,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6858,7 +6972,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -6900,7 +7014,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6912,7 +7026,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6925,7 +7039,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -6952,7 +7066,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6964,7 +7078,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6977,7 +7091,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -7004,7 +7118,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7016,7 +7130,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7029,7 +7143,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -7057,7 +7171,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7069,7 +7183,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7082,7 +7196,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -7112,7 +7226,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7124,7 +7238,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7137,7 +7251,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -7177,7 +7291,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7189,7 +7303,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7202,7 +7316,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -7229,7 +7343,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7241,7 +7355,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7254,7 +7368,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -7328,7 +7442,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7340,7 +7454,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7353,7 +7467,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -7411,7 +7525,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7423,7 +7537,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7436,7 +7550,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -7478,7 +7592,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7490,7 +7604,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7503,7 +7617,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Watch) GetName() string {
@@ -7566,7 +7680,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7578,7 +7692,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7591,7 +7705,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *EndWatch) GetName() string {
@@ -7624,7 +7738,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7636,7 +7750,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7649,7 +7763,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -7714,7 +7828,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7726,7 +7840,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7739,7 +7853,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Sighting) GetLink() string {
@@ -7782,7 +7896,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7794,7 +7908,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7807,7 +7921,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -7851,7 +7965,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7863,7 +7977,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7876,7 +7990,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -7926,7 +8040,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7938,7 +8052,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7951,7 +8065,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Visitor) GetHostId() string {
@@ -7983,7 +8097,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7995,7 +8109,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8008,7 +8122,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 type TrustReply struct {
@@ -8020,7 +8134,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8032,7 +8146,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8045,7 +8159,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -8066,7 +8180,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8078,7 +8192,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8091,7 +8205,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -8123,7 +8237,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8135,7 +8249,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8148,7 +8262,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -8204,7 +8318,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8216,7 +8330,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8229,7 +8343,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -8259,7 +8373,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8271,7 +8385,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8284,7 +8398,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -8323,7 +8437,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8335,7 +8449,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8415,7 +8529,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8427,7 +8541,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8503,7 +8617,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8515,7 +8629,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8562,7 +8676,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8574,7 +8688,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8618,7 +8732,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8630,7 +8744,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8704,7 +8818,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8716,7 +8830,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8801,7 +8915,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8813,7 +8927,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8875,7 +8989,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8887,7 +9001,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9550,7 +9664,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xf4\a\n" +
+	"\x04GONE\x10\x03\"\xea\b\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -9572,8 +9686,18 @@ const file_agent_proto_rawDesc = "" +
 	"openScreen\x12F\n" +
 	"\x0eread_variables\x18\xae\x03 \x01(\v2\x1c.mica.agent.v1.ReadVariablesH\x00R\rreadVariables\x12=\n" +
 	"\vopen_tunnel\x18\x9a\x03 \x01(\v2\x19.mica.agent.v1.OpenTunnelH\x00R\n" +
-	"openTunnelB\x06\n" +
-	"\x04kind\"1\n" +
+	"openTunnel\x12<\n" +
+	"\n" +
+	"screenshot\x18\xf4\x03 \x01(\v2\x19.mica.agent.v1.ScreenshotH\x00R\n" +
+	"screenshot\x126\n" +
+	"\bdiagnose\x18\xf5\x03 \x01(\v2\x17.mica.agent.v1.DiagnoseH\x00R\bdiagnoseB\x06\n" +
+	"\x04kind\"-\n" +
+	"\n" +
+	"Screenshot\x12\x1f\n" +
+	"\vinstance_id\x18\x01 \x01(\tR\n" +
+	"instanceId\"\n" +
+	"\n" +
+	"\bDiagnose\"1\n" +
 	"\rReadVariables\x12 \n" +
 	"\vinstance_id\x18\xae\x03 \x01(\tR\n" +
 	"instanceId\"'\n" +
@@ -9756,7 +9880,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 112)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 114)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
 	(Interface_Detach)(0),        // 1: mica.agent.v1.Interface.Detach
@@ -9829,61 +9953,63 @@ var file_agent_proto_goTypes = []any{
 	(*VolumeStatus)(nil),         // 68: mica.agent.v1.VolumeStatus
 	(*SnapshotStatus)(nil),       // 69: mica.agent.v1.SnapshotStatus
 	(*Command)(nil),              // 70: mica.agent.v1.Command
-	(*ReadVariables)(nil),        // 71: mica.agent.v1.ReadVariables
-	(*MoveRepository)(nil),       // 72: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 73: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 74: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 75: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 76: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 77: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 78: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 79: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 80: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 81: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 82: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 83: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 84: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 85: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 86: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 87: mica.agent.v1.Counter
-	(*Watch)(nil),                // 88: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 89: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 90: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 91: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 92: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 93: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 94: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 95: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 96: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 97: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 98: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 99: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 100: mica.agent.v1.ConnectKeysReply
-	nil,                          // 101: mica.agent.v1.Measurement.ValuesEntry
-	nil,                          // 102: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 103: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),    // 104: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 105: mica.agent.v1.Balancer.Route
-	(*Balancer_Condition)(nil),   // 106: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 107: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 108: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 109: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 110: mica.agent.v1.Balancer.Target
-	nil,                          // 111: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 112: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 113: mica.agent.v1.NodeStatus.Health
-	nil,                          // 114: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 115: mica.agent.v1.Metadata.NoticesEntry
-	nil,                          // 116: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 117: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Screenshot)(nil),           // 71: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 72: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),        // 73: mica.agent.v1.ReadVariables
+	(*MoveRepository)(nil),       // 74: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 75: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 76: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 77: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 78: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 79: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 80: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 81: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 82: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 83: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 84: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 85: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 86: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 87: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 88: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 89: mica.agent.v1.Counter
+	(*Watch)(nil),                // 90: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 91: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 92: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 93: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 94: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 95: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 96: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 97: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 98: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 99: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 100: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 101: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 102: mica.agent.v1.ConnectKeysReply
+	nil,                          // 103: mica.agent.v1.Measurement.ValuesEntry
+	nil,                          // 104: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 105: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),    // 106: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 107: mica.agent.v1.Balancer.Route
+	(*Balancer_Condition)(nil),   // 108: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 109: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 110: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 111: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 112: mica.agent.v1.Balancer.Target
+	nil,                          // 113: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 114: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 115: mica.agent.v1.NodeStatus.Health
+	nil,                          // 116: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 117: mica.agent.v1.Metadata.NoticesEntry
+	nil,                          // 118: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 119: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	7,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	101, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	103, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	14,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	17,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	60,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	92,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	94,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	15,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	19,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
 	70,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
@@ -9922,15 +10048,15 @@ var file_agent_proto_depIdxs = []int32{
 	1,   // 41: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
 	27,  // 42: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
 	30,  // 43: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	102, // 44: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	104, // 45: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	108, // 46: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	103, // 47: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	112, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	114, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	104, // 44: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	106, // 45: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	110, // 46: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	105, // 47: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	114, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	116, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	34,  // 50: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	33,  // 51: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	115, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	117, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	35,  // 53: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	39,  // 54: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	43,  // 55: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
@@ -9962,56 +10088,58 @@ var file_agent_proto_depIdxs = []int32{
 	3,   // 81: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	4,   // 82: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
 	5,   // 83: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	80,  // 84: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	81,  // 85: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	84,  // 86: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	85,  // 87: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	88,  // 88: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	89,  // 89: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	79,  // 90: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	75,  // 91: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	77,  // 92: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	78,  // 93: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	72,  // 94: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	73,  // 95: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	74,  // 96: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	82,  // 97: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	71,  // 98: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	83,  // 99: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	87,  // 100: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	91,  // 101: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	87,  // 102: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	94,  // 103: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	116, // 104: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	117, // 105: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	105, // 106: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	106, // 107: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	107, // 108: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	111, // 109: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	109, // 110: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	110, // 111: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	113, // 112: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	9,   // 113: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	93,  // 114: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	97,  // 115: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	93,  // 116: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	95,  // 117: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	37,  // 118: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	99,  // 119: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	6,   // 120: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	10,  // 121: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	93,  // 122: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	98,  // 123: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	93,  // 124: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	96,  // 125: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	38,  // 126: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	100, // 127: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	8,   // 128: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	121, // [121:129] is the sub-list for method output_type
-	113, // [113:121] is the sub-list for method input_type
-	113, // [113:113] is the sub-list for extension type_name
-	113, // [113:113] is the sub-list for extension extendee
-	0,   // [0:113] is the sub-list for field type_name
+	82,  // 84: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	83,  // 85: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	86,  // 86: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	87,  // 87: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	90,  // 88: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	91,  // 89: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	81,  // 90: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	77,  // 91: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	79,  // 92: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	80,  // 93: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	74,  // 94: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	75,  // 95: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	76,  // 96: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	84,  // 97: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	73,  // 98: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	85,  // 99: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	71,  // 100: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	72,  // 101: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	89,  // 102: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	93,  // 103: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	89,  // 104: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	96,  // 105: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	118, // 106: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	119, // 107: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	107, // 108: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	108, // 109: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	109, // 110: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	113, // 111: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	111, // 112: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	112, // 113: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	115, // 114: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	9,   // 115: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	95,  // 116: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	99,  // 117: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	95,  // 118: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	97,  // 119: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	37,  // 120: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	101, // 121: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	6,   // 122: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	10,  // 123: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	95,  // 124: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	100, // 125: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	95,  // 126: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	98,  // 127: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	38,  // 128: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	102, // 129: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	8,   // 130: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	123, // [123:131] is the sub-list for method output_type
+	115, // [115:123] is the sub-list for method input_type
+	115, // [115:115] is the sub-list for extension type_name
+	115, // [115:115] is the sub-list for extension extendee
+	0,   // [0:115] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -10066,6 +10194,8 @@ func file_agent_proto_init() {
 		(*Command_OpenScreen)(nil),
 		(*Command_ReadVariables)(nil),
 		(*Command_OpenTunnel)(nil),
+		(*Command_Screenshot)(nil),
+		(*Command_Diagnose)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -10073,7 +10203,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   112,
+			NumMessages:   114,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -4151,6 +4151,16 @@ func (v *GetConsoleOutputResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *GetConsoleScreenshotResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<imageData>", v.ImageData)
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *GetEbsDefaultKmsKeyIdResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b

@@ -38,6 +38,9 @@ var table = wiretest.Table{
 	"GetConsoleOutput": func() (query.Decodable, protocol.Output) {
 		return new(gen.GetConsoleOutputRequest), new(gen.GetConsoleOutputResult)
 	},
+	"GetConsoleScreenshot": func() (query.Decodable, protocol.Output) {
+		return new(gen.GetConsoleScreenshotRequest), new(gen.GetConsoleScreenshotResult)
+	},
 	"DescribeInstanceAttribute": func() (query.Decodable, protocol.Output) {
 		return new(gen.DescribeInstanceAttributeRequest), new(gen.InstanceAttribute)
 	},

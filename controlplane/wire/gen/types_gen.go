@@ -3372,6 +3372,19 @@ type GetConsoleOutputResult struct {
 	Timestamp  *time.Time `xml:"timestamp"`
 }
 
+// GetConsoleScreenshotRequest is the structure of that name in the model.
+type GetConsoleScreenshotRequest struct {
+	DryRun     *bool
+	InstanceId *string
+	WakeUp     *bool
+}
+
+// GetConsoleScreenshotResult is the structure of that name in the model.
+type GetConsoleScreenshotResult struct {
+	ImageData  *string `xml:"imageData"`
+	InstanceId *string `xml:"instanceId"`
+}
+
 // GetEbsDefaultKmsKeyIdRequest is the structure of that name in the model.
 type GetEbsDefaultKmsKeyIdRequest struct {
 	DryRun *bool

@@ -4,8 +4,8 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { json } from "./data/api.ts";
 import { useCloud } from "./data/cloud.ts";
 import { Mark, Sheets } from "./parts/mark.tsx";
-import { Copy } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
+import { Same } from "./parts/same.tsx";
 import { count, timeOf, words } from "./words.ts";
 
 interface Props {
@@ -50,7 +50,7 @@ export function Frame({ title, command, children }: Props): VNode {
     e.preventDefault();
     const text = find.current?.value.trim() ?? "";
     const exact = [...c.instances.values()].filter((i) => i.id === text || i.name === text);
-    go(exact.length === 1 && exact[0] !== undefined ? `/instances/${exact[0].id}` : `/instances?find=${encodeURIComponent(text)}`);
+    go(exact.length === 1 && exact[0] !== undefined ? `/instances/${exact[0].id}` : `/find?q=${encodeURIComponent(text)}`);
   };
   const leave = async (): Promise<void> => {
     await json("session", "DELETE");
@@ -63,7 +63,7 @@ export function Frame({ title, command, children }: Props): VNode {
       <a class="btn skip" href="#page">{words.toPage}</a>
       <nav class="nav" aria-label="Places">
         <a class="brand" href="/"><Sheets />Mica</a>
-        <ul>{place("/", words.places.home)}{place("/instances", words.places.instances, there)}{place("/network", words.places.network)}{place("/storage", words.places.storage, 0, "more")}{place("/images", words.places.images, 0, "more")}{place("/access", words.places.access, 0, "more")}{s?.operator === true && place("/hosts", words.places.hosts, c.hosts.length)}{place("/account", words.places.account, 0, "more")}{place("/learn", words.places.learn, 0, "more")}</ul>
+        <ul>{place("/", words.places.home)}{place("/instances", words.places.instances, there)}{place("/network", words.places.network)}{further.map((p) => place(`/${p}`, words.places[p], 0, "more"))}{s?.operator === true && place("/hosts", words.places.hosts, c.hosts.length)}{last.map((p) => place(`/${p}`, words.places[p], 0, "more"))}</ul>
         <div class="foot">{s !== null && s.regions.length > 1 && `${s.regions.length} regions, all shown`}</div>
       </nav>
       <header class="bar">
@@ -74,9 +74,9 @@ export function Frame({ title, command, children }: Props): VNode {
         <button class="btn plain p2" onClick={() => void leave()}>{words.signOut}</button>
         {at.pathname !== "/launch" && <a class="btn main" href="/launch">{words.launch}</a>}
       </header>
-      <main class="page" id="page" tabIndex={-1}>{children}{at.pathname === "/" && <div class="elsewhere"><a class="btn" href="/storage">{words.places.storage}</a><a class="btn" href="/images">{words.places.images}</a><a class="btn" href="/access">{words.places.access}</a><a class="btn" href="/account">{words.places.account}</a><a class="btn" href="/learn">{words.places.learn}</a><button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
+      <main class="page" id="page" tabIndex={-1}>{children}{at.pathname === "/" && <div class="elsewhere">{[...further, ...last].map((p) => <a class="btn" href={`/${p}`}>{words.places[p]}</a>)}<button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
       <footer class="status">
-        {command !== undefined && <><span class="faint">{words.same}</span><code class="cut">{command}</code><Copy text={() => command} /></>}
+        <Same command={command} />
         <span class="push row" role="status">{c.live ? <span class="state"><Mark is="running" />{words.live}</span> : <span class="state">{words.from(timeOf(c.heard))}</span>}</span>
       </footer>
     </div>
@@ -85,3 +85,6 @@ export function Frame({ title, command, children }: Props): VNode {
 
 /** Where the second of two keys leads, after g. */
 const places = { h: "/", i: "/instances", n: "/network", o: "/hosts", l: "/learn" } as const;
+
+/** Places that a phone has on its home page, as its navigation has no room for them. */
+const further = ["storage", "images", "scaling", "monitoring", "access"] as const, last = ["account", "learn"] as const;

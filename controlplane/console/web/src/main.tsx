@@ -10,7 +10,6 @@ import { comeBack } from "./data/issuer.ts";
 import { Dialog } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
 import { Home } from "./pages/home.tsx";
-import { Hosts } from "./pages/hosts.tsx";
 import { InstancePage } from "./pages/instance.tsx";
 import { Instances } from "./pages/instances.tsx";
 import { Launch } from "./pages/launch.tsx";
@@ -29,9 +28,12 @@ function Page(): VNode {
   if (place === "access" && (id === "users" || id === "roles") && tab !== "") return <Later key={`${id} ${tab}`} load={async () => (await import("./pages/identity.tsx")).Identity} with={{ kind: id, name: decodeURIComponent(tab) }} />;
   if (place === "access") return <Access />;
   if (place === "launch") return <Launch />;
-  if (place === "hosts") return <Hosts />;
-  if (place === "account") return <Later load={async () => (await import("./pages/account.tsx")).Account} with={{ tab: id ?? "" }} />;
-  if (place === "learn") return <Later load={async () => (await import("./pages/learn.tsx")).Learn} with={{ lesson: id ?? "" }} />;
+  if (place === "hosts") return <Later key={place} load={async () => (await import("./pages/hosts.tsx")).Hosts} with={{}} />;
+  if (place === "find") return <Later key={place} load={async () => (await import("./pages/find.tsx")).Find} with={{}} />;
+  if (place === "scaling") return <Later key={`${place} ${id} ${tab}`} load={async () => (await import("./pages/scaling.tsx")).Scaling} with={{ region: id ?? "", name: decodeURIComponent(tab) }} />;
+  if (place === "monitoring") return <Later key={`${place} ${id}`} load={async () => (await import("./pages/monitoring.tsx")).Monitoring} with={{ name: decodeURIComponent(id ?? "") }} />;
+  if (place === "account") return <Later key={place} load={async () => (await import("./pages/account.tsx")).Account} with={{ tab: id ?? "" }} />;
+  if (place === "learn") return <Later key={place} load={async () => (await import("./pages/learn.tsx")).Learn} with={{ lesson: id ?? "" }} />;
   return <Home />;
 }
 

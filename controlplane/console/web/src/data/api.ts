@@ -78,21 +78,44 @@ async function failure(answer: Response): Promise<Failure> {
   return new Failure(message.replace(/\. Encoded authorization failure message: .*/s, "."), said("Code"), answer.status, said("RequestID") || said("RequestId"));
 }
 
+/** A call that changed something. */
+export interface Done { readonly region: string; readonly service: string; readonly body: URLSearchParams }
+
+let whenDone = (_: Done): void => {};
+export const onDone = (f: (d: Done) => void): void => {
+  whenDone = f;
+};
+
 /** Calls an action of a service that speaks the query protocol. */
 async function query(region: string, service: string, version: string, action: string, params: Params): Promise<Node> {
-  const answer = await send(`api/${region}/${service}/`, { method: "POST", body: form(action, version, params) });
+  const init = { method: "POST", body: form(action, version, params) };
+  const answer = await send(`api/${region}/${service}/`, init);
   if (!answer.ok) throw await failure(answer);
+  if (!asks(init)) whenDone({ region, service, body: init.body });
   return new Node(parse(await answer.text()));
 }
 
 /** Calls an action of EC2 in a region. */
-export const ec2 = (region: string, action: string, params: Params = {}): Promise<Node> => query(region, "ec2", "2016-11-15", action, params);
+export const ec2 = (region: string, action: string, params: Params = {}): Promise<Node> => query(region, "ec2", ec2Version, action, params);
+export const ec2Version = "2016-11-15";
 
-/** Calls an action of IAM, and returns its result. */
-export const iam = async (region: string, action: string, params: Params = {}): Promise<Node> => (await query(region, "iam", "2010-05-08", action, params)).at(`${action}Result`);
+/** Makes what calls the actions of another service, and returns their results. */
+const client = (service: string, version: string) => async (region: string, action: string, params: Params = {}): Promise<Node> => (await query(region, service, version, action, params)).at(`${action}Result`);
+export const iam = client("iam", "2010-05-08");
+export const cloudwatch = client("monitoring", "2010-08-01");
+export const autoscaling = client("autoscaling", "2011-01-01");
+export const elb = client("elasticloadbalancing", "2015-12-01");
 
-/** Calls an action of CloudWatch, and returns its result. */
-export const cloudwatch = async (region: string, action: string, params: Params): Promise<Node> => (await query(region, "monitoring", "2010-08-01", action, params)).at(`${action}Result`);
+/** Returns the items of all pages of a listing. `token` is the parameter that asks for the next, and `next` the member that names it. */
+export async function pages(ask: (more: Params) => Promise<Node>, member: string, token = "NextToken", next = token): Promise<Node[]> {
+  const all: Node[] = [];
+  for (let more: Params = {}; ; ) {
+    const page = await ask(more);
+    all.push(...page.list(member));
+    if (page.text(next) === "") return all;
+    more = { [token]: page.text(next) };
+  }
+}
 
 /** Calls an action of a service that speaks JSON. */
 export async function target<T>(region: string, service: string, target: string, body: object): Promise<T> {
@@ -105,4 +128,11 @@ export async function json<T>(path: string, method = "GET", body?: unknown): Pro
   const answer = await send(path, { method, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
   if (!answer.ok) throw await failure(answer);
   return (answer.status === 204 ? undefined : await answer.json()) as T;
+}
+
+/** Asks the console's own part of the server about a call or a text. */
+export async function about<T>(path: string, body: URLSearchParams | string): Promise<T> {
+  const answer = await send(path, { method: "POST", body });
+  if (!answer.ok) throw await failure(answer);
+  return (await answer.json()) as T;
 }

@@ -51,6 +51,7 @@ export interface Host {
   readonly DiskMiB: number;
   readonly FreeMiB: number;
   readonly Guests: number;
+  readonly Program?: string;
 }
 
 /** A stop that nobody asked for has a reason of the server's. */
@@ -241,11 +242,13 @@ export function useCloud(): Cloud {
 export function matching(list: readonly Instance[], text: string): readonly Instance[] {
   const wanted = text.toLowerCase().split(/\s+/).filter((w) => w !== "");
   if (wanted.length === 0) return list;
+  const hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
   return list.filter((i) => {
-    const all = `${i.name} ${i.id} ${i.address} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`.toLowerCase();
+    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`.toLowerCase();
     return wanted.every((w) => all.includes(w));
   });
 }
 
+const byName = new Intl.Collator("en", { numeric: true }).compare;
 const order: readonly State[] = ["failed", "pending", "moving", "stopping", "running", "stopped", "terminated"];
-export const byNeed = (a: Instance, b: Instance): number => order.indexOf(a.state) - order.indexOf(b.state) || (a.name || a.id).localeCompare(b.name || b.id);
+export const byNeed = (a: Instance, b: Instance): number => order.indexOf(a.state) - order.indexOf(b.state) || byName(a.name || a.id, b.name || b.id);

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { ec2 } from "../data/api.ts";
 import { byNeed, useCloud, type Host, type Instance } from "../data/cloud.ts";
 import { Frame } from "../frame.tsx";
+import { Later } from "../parts/later.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Meter, Part, Wrong, useWork } from "../parts/parts.tsx";
 import { count, plural, since, states, words } from "../words.ts";
@@ -24,6 +25,7 @@ export function Home(): VNode {
       <div class={c.hosts.length > 0 ? "home" : "home alone"}>
         <div class="stack">
           {n > 0 && <ul class="events">{down.map((h) => <Down h={h} />)}{wrong.map((i) => <Stopped i={i} />)}</ul>}
+          {c.loaded && <Later load={async () => (await import("./attention.tsx")).Attention} with={{}} />}
           {moving.length > 0 && (
             <Part title={words.home.motion}>
               <ul class="events">{moving.slice(0, written).map((i) => <li class="event"><Mark is={i.state} /><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {states[i.state]}</p></li>)}</ul>
@@ -32,6 +34,7 @@ export function Home(): VNode {
           <Part title={words.home.running} more={all.length > written && <span class="faint push p2">{words.home.squares}</span>}>
             <ul>{kinds(all).map(([name, list]) => <Kind name={name} list={list} />)}</ul>
           </Part>
+          {c.loaded && <Later load={async () => (await import("./attention.tsx")).Latest} with={{}} />}
         </div>
         {c.hosts.length > 0 && <div class="stack"><Part title={words.home.room} more={<a class="push" href="/hosts">{words.places.hosts}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part></div>}
       </div>
@@ -44,7 +47,7 @@ function kinds(all: readonly Instance[]): [string, Instance[]][] {
   const by = new Map<string, Instance[]>();
   for (const i of all) {
     const kind = i.name === "" ? i.type : i.name.replace(/[-_. ]*\d+$/, "") || i.name;
-    by.set(kind, [...(by.get(kind) ?? []), i]);
+    (by.get(kind) ?? by.set(kind, []).get(kind))?.push(i);
   }
   return [...by].sort(([a], [b]) => a.localeCompare(b));
 }

@@ -7,6 +7,7 @@ import { Mark } from "../parts/mark.tsx";
 import { Command, Wrong, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
+import { Log } from "./log.tsx";
 
 const w = words.hood;
 
@@ -53,7 +54,7 @@ export function Hood({ i }: { i: Instance }): VNode {
       </div>
       <Wrong of={wrong} />
       <ol class="layers">
-        <Layer n={1} title={w.call} what={w.callWhat}><Command text={`mica log show | grep ${i.id}`} /></Layer>
+        <Layer n={1} title={w.call} what={w.callWhat}><Log key={i.state} row={i.id} /><Command text={`mica log show | grep ${i.id}`} /></Layer>
         <Layer n={2} title={w.place} what={e.Host === null ? w.nowhere : w.on(e.Host.Name)}><p>{boot?.Placement}</p><Command text="mica host list" /></Layer>
         {on === undefined ? <Layer n={3} title={w.guest} what={e.OnHostErr ?? w.nowhere}>{null}</Layer> : <>
           <Layer n={3} title={w.guest} what={w.guestWhat}>

@@ -1,11 +1,13 @@
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { useCloud, type Host } from "../data/cloud.ts";
 import { useCluster } from "../data/cluster.ts";
 import { Frame } from "../frame.tsx";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Meter, Wrong, useWork } from "../parts/parts.tsx";
-import { count, since, words } from "../words.ts";
+import { Command, Dialog, Meter, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { count, moment, since, words } from "../words.ts";
+import { Log } from "./log.tsx";
 import { Servers } from "./servers.tsx";
 
 const w = words.hosts;
@@ -13,15 +15,57 @@ const w = words.hosts;
 export function Hosts(): VNode {
   const c = useCloud();
   const cluster = useCluster();
+  const [adding, add] = useState(false);
   return (
     <Frame title={w.title} command="mica host list">
-      <div class="head"><h1>{w.title}</h1><span class="quiet">{!c.hostsKnown ? "" : c.hosts.length === 0 ? w.none : w.sum(c.hosts.filter((h) => h.Up).length)}</span></div>
+      <div class="head"><h1>{w.title}</h1><span class="quiet">{!c.hostsKnown ? "" : c.hosts.length === 0 ? w.none : w.sum(c.hosts.filter((h) => h.Up).length)}</span><button class="btn push" onClick={() => add(true)}>{w.add}</button></div>
       <table class="table">
-        <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><td /></tr></thead>
+        <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><th class="p4">Version</th><td /></tr></thead>
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {cluster !== "alone" && <Servers of={cluster} />}
+      <Part title={words.log.title}><Log /></Part>
+      {adding && <Add server={typeof cluster === "object" ? cluster?.Servers?.find((s) => s.Leader)?.Address : undefined} close={() => add(false)} />}
     </Frame>
+  );
+}
+
+/** Asks the operator's API once, for a dialog. */
+function useAsked<T>(path: string, method = "GET"): [T | null, unknown] {
+  const [got, set] = useState<T | null>(null);
+  const [, wrong, run] = useWork();
+  useEffect(() => run(async () => set(await json<T>(`operator/${path}`, method))), [path]);
+  return [got, wrong];
+}
+
+function Add({ server, close }: { server: string | undefined; close: () => void }): VNode {
+  const [made, wrong] = useAsked<{ Token: string; Expires: string }>("tokens", "POST");
+  return (
+    <Dialog label={w.add} onClose={close}>
+      <div class="again">
+        <h2>{w.add}</h2><Wrong of={wrong} />
+        {made !== null && <><p>{w.paste(moment(new Date(made.Expires)))}</p><Command text={`mica agent --join https://${server ?? "SERVER:7443"} --token ${made.Token}`} /></>}
+        <button class="btn" onClick={close}>{words.close}</button>
+      </div>
+    </Dialog>
+  );
+}
+
+interface Check { readonly name: string; readonly status: "PASS" | "WARN" | "FAIL"; readonly detail: string; readonly fix?: string }
+
+function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
+  const [checks, wrong] = useAsked<readonly Check[]>(`hosts/${h.ID}/doctor`);
+  const found = checks?.filter((c) => c.status !== "PASS") ?? [];
+  return (
+    <Dialog label={h.Name} onClose={close}>
+      <div class="again findings">
+        <h2>{h.Name}</h2><Wrong of={wrong} />
+        {wrong === null && <p role="status">{checks === null ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
+        {found.map((c) => <div key={c.name} class="event"><Mark is={c.status === "FAIL" ? "failed" : "warn"} /><div><p><b>{c.name}</b>: {c.detail}</p>{c.fix !== undefined && <p class="why">{c.fix}</p>}</div></div>)}
+        <Command text="mica doctor" />
+        <button class="btn" onClick={close}>{words.close}</button>
+      </div>
+    </Dialog>
   );
 }
 
@@ -31,14 +75,16 @@ const Amount = ({ used, of, kind = "" }: { used: number; of: number; kind?: stri
 
 function Line({ h }: { h: Host }): VNode {
   const [busy, wrong, run] = useWork();
+  const [checking, check] = useState(false);
   const ask = (what: string): void => run(async () => void await json(`operator/hosts/${h.ID}/${what}`, "POST"));
   return (
     <tr>
       <td><span class="name" title={h.ID}>{h.Name}</span><span class="sub">{h.Zone}</span></td>
       <td class="tall">{state(h)}{h.Trouble !== "" && <p class="why">{h.Trouble}</p>}<Wrong of={wrong} /></td>
       <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB} /><td class="num p3">{h.UsedVCPUs} <span class="faint">on {h.VCPUs}</span></td><Amount used={h.DiskMiB - h.FreeMiB} of={h.DiskMiB} kind="p3" />
-      <td class="num p2"><a href={`/instances?find=${encodeURIComponent(h.Zone)}`}>{h.Guests}</a></td><td class="p2 quiet">{h.Zone}{h.Rack !== "" && `, ${h.Rack}`}</td>
-      <td class="num"><span class="row">
+      <td class="num p2"><a href={`/instances?find=${encodeURIComponent(h.Name)}`}>{h.Guests}</a></td><td class="p2 quiet">{h.Zone}{h.Rack !== "" && `, ${h.Rack}`}</td><td class="p4 quiet">{h.Program}</td>
+      <td class="num">{checking && <Doctor h={h} close={() => check(false)} />}<span class="row">
+        <button class="btn small p2" disabled={!h.Up} onClick={() => check(true)}>{w.check}</button>
         {h.Cordoned || h.Draining ? <button class="btn small" disabled={busy} onClick={() => ask("uncordon")}>{w.uncordon}</button> : <><button class="btn small p2" disabled={busy} onClick={() => ask("cordon")}>{w.cordon}</button><button class="btn small" disabled={busy} onClick={() => ask("drain")}>{w.drain}</button></>}
       </span></td>
     </tr>

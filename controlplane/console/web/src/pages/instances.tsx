@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { ec2 } from "../data/api.ts";
 import { byNeed, cloud, matching, useCloud, type Instance } from "../data/cloud.ts";
 import { Frame } from "../frame.tsx";
@@ -7,6 +7,7 @@ import { Named } from "../parts/mark.tsx";
 import { Command, Copy, Dialog, Wrong, useWork } from "../parts/parts.tsx";
 import { go, setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
+import { Heading, csv, natural, useChoice, useColumns } from "../parts/sheet.tsx";
 import { moment, since, words } from "../words.ts";
 
 const w = words.instances;
@@ -20,33 +21,60 @@ export const Empty = (): VNode => (
   </div>
 );
 
-type Column = "name" | "id" | "up" | "address" | "public" | "zone" | "type";
-const value: Record<Column, (i: Instance) => string> = {
-  name: (i) => i.name, id: (i) => i.id, up: (i) => i.since.toISOString(), address: (i) => i.address.replace(/\d+/g, (n) => n.padStart(3, "0")),
-  public: (i) => i.publicAddress.replace(/\d+/g, (n) => n.padStart(3, "0")), zone: (i) => i.zone, type: (i) => i.type,
-};
-const titles: Record<Column, [string, string]> = { name: ["Name", ""], id: ["Id", "p4"], up: ["Up, or why not", "p2"], address: ["Address", "p2"], public: ["Public", "p3"], zone: ["Zone", "p3"], type: ["Type", "p3"] };
+/** A guest's screen as it was when its row came into view. */
+function Screenshot({ i }: { i: Instance }): VNode {
+  const [picture, set] = useState("");
+  useEffect(() => {
+    set("");
+    const timer = setTimeout(() => i.state === "running" && ec2(i.region, "GetConsoleScreenshot", { InstanceId: i.id }).then((n) => set(n.text("imageData")), () => {}), 300); // not for rows that scroll by
+    return () => clearTimeout(timer);
+  }, [i.state]);
+  return <span class="shot">{picture !== "" && <a href={`/instances/${i.id}/screen`}><img src={`data:image/jpeg;base64,${picture}`} alt={w.screenOf(i.name || i.id)} /></a>}</span>;
+}
 
-/** A cell of a spreadsheet: quoted, and never taken for a formula. */
-const cell = (text: string): string => `"${text.replace(/"/g, '""').replace(/^([=+\-@\t\r])/, "'$1")}"`;
-const csv = (list: readonly Instance[]): string => [["name", "id", "state", "address", "public", "zone", "type", "launched"], ...list.map((i) => [i.name, i.id, i.state, i.address, i.publicAddress, i.zone, i.type, i.since.toISOString()])].map((r) => r.map(cell).join(",")).join("\r\n");
+interface Column {
+  readonly title: string;
+  /** From which width on it is left out. */
+  readonly kind: string;
+  readonly text: (i: Instance) => string;
+  readonly cell?: (i: Instance) => VNode;
+}
+
+const hostOf = (i: Instance): string => cloud.hosts.find((h) => h.ID === cloud.hostOf.get(i.id))?.Name ?? "";
+
+const columns: Readonly<Record<string, Column>> = {
+  name: { title: "Name", kind: "", text: (i) => i.name, cell: (i) => <><Named i={i} /><span class="sub">{i.address}{i.why !== "" && ` · ${i.why}`}</span></> },
+  screen: { title: "Screen", kind: "p2", text: () => "", cell: (i) => <Screenshot i={i} /> },
+  id: { title: "Id", kind: "p4", text: (i) => i.id, cell: (i) => <span class="id">{i.id}</span> },
+  up: {
+    title: "Up, or why not", kind: "p2 up", text: (i) => i.since.toISOString(),
+    cell: (i) => (i.state === "running" ? <time class="faint" title={moment(i.since)}>{w.up(since(i.since))}</time> : <span class={i.state === "failed" ? "poor" : "quiet"}>{i.why}</span>),
+  },
+  address: { title: "Address", kind: "p2", text: (i) => i.address },
+  public: { title: "Public", kind: "p3", text: (i) => i.publicAddress },
+  host: { title: "Host", kind: "p3 quiet", text: hostOf },
+  zone: { title: "Zone", kind: "p3 quiet", text: (i) => i.zone },
+  type: { title: "Type", kind: "p3 quiet", text: (i) => i.type },
+  image: { title: "Image", kind: "p2 quiet", text: (i) => i.image },
+  vpc: { title: "VPC", kind: "p2 quiet", text: (i) => i.vpc },
+};
+
+const table = (list: readonly Instance[]): string => csv([["name", "id", "state", "address", "public", "zone", "type", "launched"], ...list.map((i) => [i.name, i.id, i.state, i.address, i.publicAddress, i.zone, i.type, i.since.toISOString()])]);
 
 export function Instances(): VNode {
   const c = useCloud();
   const query = useRoute().searchParams;
   const find = query.get("find") ?? "", sort = query.get("sort") ?? "";
-  const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
+  const [chosen, toggle, choose] = useChoice();
+  const offered = Object.entries(columns).filter(([key]) => key !== "host" || c.session?.operator === true);
+  const [wanted, menu] = useColumns("instances", offered.map(([, col]) => col.title), ["Screen", "Image", "VPC"]);
+  const seen = offered.filter(([, col]) => wanted(col.title));
   const shown = useMemo(() => {
     const list = [...matching([...c.instances.values()].filter((i) => i.state !== "terminated" || find !== ""), find)];
-    const by = value[sort.replace("-", "") as Column] as ((i: Instance) => string) | undefined;
-    return by === undefined ? list.sort(byNeed) : list.sort((a, b) => by(a).localeCompare(by(b)) * (sort.startsWith("-") ? -1 : 1));
-  }, [c.instances, find, sort]);
+    const by = columns[sort.replace("-", "")]?.text;
+    return by === undefined ? list.sort(byNeed) : list.sort((a, b) => natural(by(a), by(b)) * (sort.startsWith("-") ? -1 : 1));
+  }, [c.instances, c.hostOf, find, sort]);
   const selected = shown.filter((i) => chosen.has(i.id)); // never what one does not see
-  const toggle = (id: string): void => {
-    const next = new Set(chosen);
-    if (!next.delete(id)) next.add(id);
-    choose(next);
-  };
   useLayoutEffect(() => {
     const key = (e: KeyboardEvent): void => {
       if ((e.target as Element).closest("input:not([type=checkbox]), textarea, dialog") !== null || (e.key !== "j" && e.key !== "k")) return;
@@ -57,11 +85,6 @@ export function Instances(): VNode {
     addEventListener("keydown", key);
     return () => removeEventListener("keydown", key);
   }, []);
-  const header = (col: Column): VNode => {
-    const [title, kind] = titles[col];
-    const state = sort === col ? "ascending" : sort === `-${col}` ? "descending" : undefined;
-    return <th class={kind} {...(state === undefined ? {} : { "aria-sort": state })}><button class="sorts" onClick={() => setQuery("sort", sort === col ? `-${col}` : sort === `-${col}` ? "" : col)}>{title}</button></th>;
-  };
   const command = `aws ec2 describe-instances${find.startsWith("i-") ? ` --instance-ids ${find}` : " --filters Name=instance-state-name,Values=pending,running,stopping,stopped"}`;
   return (
     <Frame title={w.title} command={command}>
@@ -70,21 +93,18 @@ export function Instances(): VNode {
         <div class="tools">
           <div class="row wrap">
             <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={w.filter} onInput={(e) => setQuery("find", e.currentTarget.value)} />
-            <span class="push row"><span class="quiet" role="status">{w.match(shown.length)}</span><span class="p2"><Copy text={() => csv(shown)}>{w.csv}</Copy></span></span>
+            <span class="push row"><span class="quiet" role="status">{w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => table(shown)}>{w.csv}</Copy></span></span>
           </div>
           <div class="tray" hidden={selected.length === 0}>
             <b>{w.selected(selected.length)}</b><Actions on={selected} />
-            <span class="push row p2"><button class="btn plain small" onClick={() => choose(new Set(shown.map((i) => i.id)))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose(new Set())}>{w.clear}</button></span>
+            <span class="push row p2"><button class="btn plain small" onClick={() => choose(shown.map((i) => i.id))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose([])}>{w.clear}</button></span>
           </div>
         </div>
         {shown.length === 0 && c.loaded ? <p class="quiet">{w.noMatch}</p> : (
-          <Rows rows={shown} head={<><td><span class="said">Selected</span></td>{(Object.keys(titles) as Column[]).map(header)}</>} line={(i, n) => (
+          <Rows rows={shown} head={<><td class="choice"><span class="said">{words.sheet.selected}</span></td>{seen.map(([key, col]) => <Heading key={key} name="sort" column={key} title={col.title} kind={col.kind} />)}</>} line={(i, n) => (
             <tr key={i.id} aria-rowindex={n} aria-selected={chosen.has(i.id)} class={c.changed.has(i.id) ? "changed" : ""}>
-              <td><input type="checkbox" class="check" aria-label={`Select ${i.name || i.id}`} checked={chosen.has(i.id)} onChange={() => toggle(i.id)} /></td>
-              <td><Named i={i} /><span class="sub">{i.address}{i.why !== "" && ` · ${i.why}`}</span></td>
-              <td class="p4"><span class="id">{i.id}</span></td>
-              <td class="p2 up">{i.state === "running" ? <time class="faint" title={moment(i.since)}>{w.up(since(i.since))}</time> : <span class={i.state === "failed" ? "poor" : "quiet"}>{i.why}</span>}</td>
-              <td class="p2">{i.address}</td><td class="p3">{i.publicAddress}</td><td class="p3 quiet">{i.zone}</td><td class="p3 quiet">{i.type}</td>
+              <td><input type="checkbox" class="check" aria-label={words.sheet.select(i.name || i.id)} checked={chosen.has(i.id)} onChange={() => toggle(i.id)} /></td>
+              {seen.map(([key, col]) => <td key={key} class={col.kind}>{col.cell?.(i) ?? col.text(i)}</td>)}
             </tr>
           )} />
         )}

@@ -8,6 +8,7 @@ import { Frame } from "../frame.tsx";
 import { Command, Copy, Field, Part, Wrong, useWork } from "../parts/parts.tsx";
 import { go } from "../parts/route.ts";
 import { words } from "../words.ts";
+import { Findings, Plan } from "./plan.tsx";
 
 const w = words.launching;
 
@@ -84,6 +85,8 @@ export function Launch(): VNode {
   }), [region]);
   const keyName = key === newKey ? `${name.replace(/[^\w.-]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 100) || "console"}-key` : key;
   const size = offer?.sizes.find((s) => s.name === type);
+  const open = c.hosts.filter((h) => h.Up && !h.Cordoned && !h.Draining && h.Zone.startsWith(region));
+  const room = (s: Size): string => (c.hosts.length === 0 ? "" : w.room(open.reduce((n, h) => n + Math.floor(Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / s.memory), 0)));
   const root = { device: offer?.images.find((i) => i.id === image)?.root ?? "", size: disk };
   const params: Params = {
     ...(disk === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": disk }),
@@ -126,7 +129,7 @@ export function Launch(): VNode {
           </Part>
           <Part title={w.size}>
             <div class="pair">
-              <Field label={words.details.type}>{(id) => <select class="input" id={id} value={type} onChange={(e) => setType(e.currentTarget.value)}>{offer?.sizes.map((s) => <option key={s.name} value={s.name}>{s.name}: {w.vcpus(s.vcpus)}, {s.memory / 1024} GiB</option>)}</select>}</Field>
+              <Field label={words.details.type}>{(id) => <select class="input" id={id} value={type} onChange={(e) => setType(e.currentTarget.value)}>{offer?.sizes.map((s) => <option key={s.name} value={s.name}>{s.name}: {w.vcpus(s.vcpus)}, {s.memory / 1024} GiB{room(s)}</option>)}</select>}</Field>
               <Field label={w.disk}>{(id) => <input class="input" id={id} type="number" min={1} placeholder={w.imageSize} onInput={(e) => setDisk(e.currentTarget.valueAsNumber || 0)} />}</Field>
             </div>
           </Part>
@@ -138,11 +141,12 @@ export function Launch(): VNode {
           </Part>
           <Part title={w.first}>
             <Field label={w.data}>{(id) => <textarea class="input editor" id={id} rows={8} spellcheck={false} value={data} onInput={(e) => setData(e.currentTarget.value)} />}</Field>
+            <Findings data={data} />
           </Part>
         </div>
         <aside class="plan">
           <h2>{w.plan}</h2>
-          <dl class="facts"><dt>{words.places.instances}</dt><dd>{many}</dd>{size !== undefined && <><dt>Takes</dt><dd>{w.vcpus(size.vcpus * many)}, {size.memory * many / 1024} GiB</dd></>}</dl>
+          {image !== "" && <Plan region={region} params={{ ...params, KeyName: key === newKey ? undefined : params["KeyName"] }} takes={size === undefined ? "" : `${w.vcpus(size.vcpus * many)}, ${size.memory * many / 1024} GiB`} quiet={wrong !== null} />}
           {key === newKey && <p class="why">{w.saves(`${keyName}.pem`)}</p>}
           <Wrong of={wrong} />
           <button class="btn main" disabled={busy || image === ""}>{w.go(many)} <kbd>Ctrl ⏎</kbd></button>

@@ -5,19 +5,14 @@ import { ec2, iam, type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { networksOf } from "../data/network.ts";
 import { Frame } from "../frame.tsx";
+import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, type Thing } from "../parts/list.tsx";
 import { Command, Dialog } from "../parts/parts.tsx";
 import { May } from "./may.tsx";
 import { go } from "../parts/route.ts";
-import { moment, since, words } from "../words.ts";
+import { words } from "../words.ts";
 
 const w = words.lists;
-
-const Id = ({ of }: { of: string }): VNode => <span class="id">{of}</span>;
-const When = ({ at }: { at: Date | null }): VNode | null => (at === null ? null : <time class="faint" title={moment(at)}>{since(at)}</time>);
-/** A name with its id below it where there is no room for a column. */
-const Called = ({ name, id }: { name: string; id: string }): VNode => <><span class="name" title={name}>{name || id}</span>{name !== "" && <span class="sub">{id}</span>}</>;
-const instance = (id: string): VNode | string => (id === "" ? "" : <a class="link name" href={`/instances/${id}`}>{cloud.instances.get(id)?.name || id}</a>);
 
 const volume = (region: string) => (v: Node): Thing => {
   const id = v.text("volumeId"), held = v.list("attachmentSet")[0];
@@ -68,7 +63,7 @@ export const Images = (): VNode => (
         return {
           id, cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When at={t.time("createTime")} />],
           deeds: [
-            { name: words.templates.launch, run: async () => {
+            { name: words.templates.launch, alone: true, run: async () => {
               const made = (await ec2(r, "RunInstances", { "LaunchTemplate.LaunchTemplateId": id, MinCount: 1, MaxCount: 1 })).list("instancesSet")[0]?.text("instanceId") ?? "";
               await cloud.some([made]);
               go(`/instances/${made}`);
@@ -98,7 +93,7 @@ export function Access(): VNode {
         const name = u.text("UserName");
         return {
           id: name, cells: [<a class="link name" title={name} href={`/access/users/${encodeURIComponent(name)}`}>{name}</a>, <Id of={u.text("UserId")} />, <When at={u.time("CreateDate")} />],
-          deeds: [{ name: w.newKey, run: async () => {
+          deeds: [{ name: w.newKey, alone: true, run: async () => {
             const key = (await iam(r, "CreateAccessKey", { UserName: name })).at("AccessKey");
             setMade({ user: name, id: key.text("AccessKeyId"), secret: key.text("SecretAccessKey") });
           } }],

@@ -45,7 +45,7 @@ export function Reach({ i }: { i: Instance }): VNode {
     e.preventDefault();
     run(async () => {
       const n = port.current?.value.trim() ?? "";
-      await ec2(i.region, "AuthorizeSecurityGroupIngress", { GroupId: i.groups[0] ?? "", IpProtocol: "tcp", FromPort: n, ToPort: n, CidrIp: from.current?.value.trim() || "0.0.0.0/0" });
+      await ec2(i.region, "AuthorizeSecurityGroupIngress", { GroupId: i.groups[0] ?? "", "IpPermissions.1.IpProtocol": "tcp", "IpPermissions.1.FromPort": n, "IpPermissions.1.ToPort": n, "IpPermissions.1.IpRanges.1.CidrIp": from.current?.value.trim() || "0.0.0.0/0" });
       if (port.current !== null) port.current.value = "";
       count(changes + 1);
     });

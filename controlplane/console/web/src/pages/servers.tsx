@@ -16,7 +16,7 @@ export function Servers({ of }: { of: Cluster | "alone" | "lost" | null }): VNod
     <Part title={w.title} more={<span class="push quiet">{w.sum(of.Answer, of.Voters, of.CanLose)}</span>}>
       <ul class="servers">{(of.Servers ?? []).map((s) => (
         <li key={s.ID}>
-          <b class="name" title={s.ID}>{s.Name || s.ID}</b>
+          <b class="name" title={`${s.ID}, ${s.Version}`}>{s.Name || s.ID}</b>
           <span class="row"><Mark is={!s.Healthy ? "failed" : s.Leader ? "done" : "running"} />{w.roles[role(s)]}{s.Leader && <span class="faint">{w.term(of.Term)}</span>}</span>
           <span class="num">{count(s.Last)}<span class="faint"> {w.behind(Math.max(0, of.Commit - s.Last))}</span></span>
           {s.Err !== "" && <p class="why">{s.Err}</p>}

@@ -1,15 +1,20 @@
 /** A list of things of one kind, from all regions, with what can be done with each. */
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { words } from "../words.ts";
-import { Dialog, Part, Wrong, useWork } from "./parts.tsx";
+import { Copy, Dialog, Part, Wrong, useWork } from "./parts.tsx";
+import { setQuery, useRoute } from "./route.ts";
+import { Rows } from "./rows.tsx";
+import { Heading, csv, hasWords, natural, textOf, useChoice, useColumns } from "./sheet.tsx";
 
 export interface Deed {
   readonly name: string;
   readonly run: () => Promise<unknown>;
   /** What goes with it: asked before it is done. */
   readonly sure?: string;
+  /** It opens something, so it is not offered for several things at once. */
+  readonly alone?: boolean;
 }
 
 export interface Thing {
@@ -27,35 +32,84 @@ interface Props {
   readonly more?: ComponentChildren;
   /** IAM is one for all regions. */
   readonly global?: boolean;
+  /** What the stream of changes does not announce is asked for every few seconds. */
+  readonly polled?: boolean;
 }
 
-export function List({ title, none, columns, load, more, global = false }: Props): VNode {
+/** Under which name the address keeps a list's filter. */
+export const filterOf = (title: string): string => title.toLowerCase().replace(/\W+/g, "-");
+
+/** A list of more things than `few` has tools, and of one longer than `long` only what is seen is drawn. */
+const few = 5, long = 200;
+
+/** One deed for all of some things. It goes on after a refusal, and then says how many were refused. */
+function together(name: string, things: readonly Thing[]): Deed {
+  const all = things.flatMap((t) => t.deeds.filter((d) => d.name === name));
+  const sure = all.flatMap((d) => d.sure ?? []);
+  const run = async (): Promise<void> => {
+    const refused: unknown[] = [];
+    for (const d of all) await d.run().catch((e: unknown) => refused.push(e));
+    if (refused.length > 0) throw new Error(words.sheet.refused(refused.length, all.length, refused[0] instanceof Error ? refused[0].message : ""));
+  };
+  return { name, run, ...(sure.length === 0 ? {} : { sure: sure.slice(0, few).join(" ") + (sure.length > few ? ` ${words.sheet.likewise(sure.length - few)}` : "") }) };
+}
+
+export function List({ title, none, columns, load, more, global = false, polled = false }: Props): VNode {
   const c = useCloud();
   const [things, setThings] = useState<readonly Thing[] | null>(null);
   const [changes, count] = useState(0);
   const [, unread, look] = useWork();
   const [busy, wrong, run] = useWork(); // a look at what is new does not take away what went wrong
   const [asked, ask] = useState<Deed | null>(null);
+  const [chosen, toggle, choose] = useChoice();
+  const name = filterOf(title), query = useRoute().searchParams, find = query.get(name) ?? "", sort = query.get(`${name}-sort`) ?? "";
+  const [wanted, menu] = useColumns(name, columns.map(([t]) => t));
   const regions = (c.session?.regions ?? []).slice(0, global ? 1 : undefined);
   useEffect(() => look(async () => setThings((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, c.loaded, changes]);
+  useEffect(() => {
+    const timer = polled ? setInterval(() => document.hidden || count((n) => n + 1), 5000) : undefined;
+    return () => clearInterval(timer);
+  }, [polled]);
+  const shown = useMemo(() => {
+    const has = hasWords(find), by = columns.findIndex(([t]) => t === sort.replace(/^-/, ""));
+    const rows = (things ?? []).map((t) => ({ ...t, texts: t.cells.map(textOf) })).filter((t) => has(`${t.id} ${t.texts.join(" ")}`));
+    return by < 0 ? rows : rows.sort((a, b) => natural(a.texts[by] ?? "", b.texts[by] ?? "") * (sort.startsWith("-") ? -1 : 1));
+  }, [things, find, sort]);
+  const selected = shown.filter((t) => chosen.has(t.id)); // never what one does not see
+  const common = (selected[0]?.deeds ?? []).filter((d) => d.alone !== true && selected.every((t) => t.deeds.some((x) => x.name === d.name)));
   const act = (d: Deed): void => run(async () => {
-    await d.run();
+    await d.run().finally(() => count((n) => n + 1));
     ask(null);
-    count((n) => n + 1);
   });
+  const button = (d: Deed, kind: string): VNode => <button key={d.name} class={kind} disabled={busy} onClick={() => (d.sure === undefined ? act(d) : ask(d))}>{d.name}</button>;
+  const tools = (things?.length ?? 0) > few || find !== "", selects = tools && shown.some((t) => t.deeds.some((d) => d.alone !== true));
+  const only = <T,>(cells: readonly T[]): T[] => cells.filter((_, n) => wanted(columns[n]?.[0] ?? ""));
+  const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([t, kind]) => <Heading name={`${name}-sort`} column={t} title={t} kind={kind ?? ""} />))}<td /></>;
+  const line = (t: (typeof shown)[number], n: number): VNode => (
+    <tr key={t.id} aria-rowindex={n}>
+      {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(t.texts[0] ?? t.id)} checked={chosen.has(t.id)} onChange={() => toggle(t.id)} /></td>}
+      {only(t.cells.map((cell, k) => <td class={columns[k]?.[1] ?? ""}>{cell}</td>))}
+      <td class="num deeds">{t.deeds.map((d) => button(d, "btn plain small"))}</td>
+    </tr>
+  );
+  const w = words.instances;
   return (
     <Part title={title} more={more}>
+      {tools && (
+        <div class="row wrap">
+          <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={`${w.filter}: ${title}`} onInput={(e) => setQuery(name, e.currentTarget.value)} />
+          <span class="push row"><span class="quiet" role="status">{w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => csv([only(columns.map(([t]) => t)), ...shown.map((t) => only(t.texts))])}>{w.csv}</Copy></span></span>
+        </div>
+      )}
+      {selected.length > 0 && (
+        <div class="tray">
+          <b>{w.selected(selected.length)}</b>{common.map((d) => button(together(d.name, selected), "btn small"))}
+          <span class="push row"><button class="btn plain small" onClick={() => choose(shown.map((t) => t.id))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose([])}>{w.clear}</button></span>
+        </div>
+      )}
       {asked === null && <Wrong of={wrong ?? unread} />}
-      {things !== null && (things.length === 0 ? <p class="quiet">{none}</p> : (
-        <table class="table">
-          <thead><tr>{columns.map(([name, kind]) => <th class={kind ?? ""}>{name}</th>)}<td /></tr></thead>
-          <tbody>{things.map((t) => (
-            <tr key={t.id}>
-              {t.cells.map((cell, n) => <td class={columns[n]?.[1] ?? ""}>{cell}</td>)}
-              <td class="num deeds">{t.deeds.map((d) => <button key={d.name} class="btn plain small" disabled={busy} onClick={() => (d.sure === undefined ? act(d) : ask(d))}>{d.name}</button>)}</td>
-            </tr>
-          ))}</tbody>
-        </table>
+      {things !== null && (things.length === 0 ? <p class="quiet">{none}</p> : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
+        <table class="table"><thead><tr aria-rowindex={1}>{head}</tr></thead><tbody>{shown.map((t, n) => line(t, n + 2))}</tbody></table>
       ))}
       {asked !== null && (
         <Dialog label={asked.name} onClose={() => ask(null)}>

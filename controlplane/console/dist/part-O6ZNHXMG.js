@@ -1,4 +1,4 @@
-import{a as L,b as B}from"/console/part-I3GP3PTQ.js";import{A as e,B as D,C as I,D as N,F as u,H as E,Q as p,a as b,c as y,d as k,f as v,k as A,n as x,o as m,x as T}from"/console/part-CJGCSMWP.js";var w=`# The lab: a cluster to break
+import{a as L,b as B}from"/console/part-GSJJER7G.js";import{d as p}from"/console/part-7Q7SAX27.js";import{G as T,J as e,K as D,L as I,M as N,O as u,Q as E,b,d as y,f as k,h as v,m as A,p as x,q as m}from"/console/part-PH6KWB2V.js";var w=`# The lab: a cluster to break
 
 \`mica lab\` makes a whole cluster on one machine: servers, hosts with a libvirtd of their own and real guests, and a switch
 between them. Everything that happens to clusters can be done to it and taken back. This page brings one up, says what each

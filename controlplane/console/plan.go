@@ -1,0 +1,99 @@
+package console
+
+import (
+	"bytes"
+	"context"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Preview tells what a call means and what it would do, and changes nothing.
+type Preview interface {
+	Decode(service string, form url.Values) (request any, err error)
+	Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error)
+}
+
+// plan is what a launch would make.
+type plan struct {
+	Instances int    `json:"instances"`
+	Volumes   int    `json:"volumes"`
+	GiB       int    `json:"gib"`
+	Zone      string `json:"zone"`
+	// Hosts, with how many instances each would get, and why the first was chosen, are for the operator.
+	Hosts map[string]int `json:"hosts,omitempty"`
+	Why   string         `json:"why,omitempty"`
+}
+
+// mostPlanned is the launch form's limit. It bounds the work that one keystroke there causes.
+const mostPlanned = 100
+
+// formOf reads a call from a request's body.
+func formOf(w http.ResponseWriter, r *http.Request) (url.Values, bool) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
+	if err := r.ParseForm(); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return nil, false
+	}
+	return r.PostForm, true
+}
+
+// planLaunch says what a RunInstances would make, or why it would be refused. The API decides whether the user may launch, by a dry run.
+func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
+	form, ok := formOf(w, r)
+	if !ok {
+		return
+	}
+	if n, err := strconv.Atoi(form.Get("MaxCount")); err != nil || n > mostPlanned {
+		http.Error(w, "a plan is of "+strconv.Itoa(mostPlanned)+" instances at most", http.StatusBadRequest)
+		return
+	}
+	s, region := of(r), r.PathValue("region")
+	form.Set("DryRun", "true")
+	tried := &kept{header: w.Header()}
+	if err := c.ask(tried, r, s.Temporary, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	if tried.code != http.StatusPreconditionFailed || !bytes.Contains(tried.body.Bytes(), []byte("DryRunOperation")) {
+		tried.send(w, false)
+		return
+	}
+	w.Header().Del("Content-Length")
+	form.Del("DryRun")
+	v := c.cfg.DB.Stale()
+	changes, err := c.cfg.Preview.Launch(r.Context(), v, action.Identity{Account: s.Account, User: s.User, Region: region}, form)
+	if err != nil {
+		e := apierr.From(err)
+		http.Error(w, e.Message, http.StatusBadRequest)
+		return
+	}
+	answer(w, planOf(v, changes, c.isOperator(s)))
+}
+
+func planOf(v store.View, changes []store.Change, operator bool) plan {
+	p := plan{Hosts: map[string]int{}}
+	for _, change := range changes {
+		if change.Before != nil {
+			continue
+		}
+		switch row := change.After.(type) {
+		case *model.Instance:
+			p.Instances, p.Zone = p.Instances+1, row.Zone
+		case *model.Volume:
+			p.Volumes, p.GiB = p.Volumes+1, p.GiB+row.SizeGiB
+		case *model.Boot:
+			if h := store.Hosts.Get(v, row.Host); h != nil && operator {
+				if p.Hosts[h.Name]++; p.Why == "" {
+					p.Why = row.Placement
+				}
+			}
+		}
+	}
+	return p
+}

@@ -1,0 +1,137 @@
+package console
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"mvdan.cc/sh/v3/syntax"
+)
+
+// finding is something in user data that cloud-init would stumble over. It is advice: the launch is not refused for it.
+type finding struct {
+	Line int    `json:"line"`
+	Text string `json:"text"`
+}
+
+// largestUserData is EC2's limit.
+const largestUserData = 16384
+
+func checkUserData(w http.ResponseWriter, r *http.Request) {
+	text, err := io.ReadAll(io.LimitReader(r.Body, largestUserData+1))
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	answer(w, append([]finding{}, findingsIn(string(text))...))
+}
+
+var (
+	shebang  = regexp.MustCompile(`^#!\s*(?:\S*/env\s+)?(?:\S*/)?(\S+)`)
+	yamlLine = regexp.MustCompile(`^yaml: line (\d+): (.*)`)
+	// otherFormats begin what cloud-init reads too, and is not checked here.
+	otherFormats = regexp.MustCompile(`(?i)^(#include|#cloud-boothook|#part-handler|#cloud-config-|## *template: *jinja|content-type:|mime-version:)`)
+)
+
+func findingsIn(text string) []finding {
+	switch begins := strings.TrimLeft(text, " \t\r\n"); {
+	case len(text) > largestUserData:
+		return []finding{{1, "User data may have 16,384 bytes at most."}}
+	case begins == "" || otherFormats.MatchString(begins):
+		return nil
+	case strings.HasPrefix(strings.ToLower(begins), "#cloud-config"):
+		return inCloudConfig(text)
+	case strings.HasPrefix(text, "#!"):
+		return inScript(text)
+	case strings.HasPrefix(begins, "#!"):
+		return []finding{{1, "A script runs only if #! are its very first characters."}}
+	}
+	return []finding{{1, "cloud-init ignores this: begin with #cloud-config, or with #!/bin/sh for a script."}}
+}
+
+func inScript(text string) []finding {
+	m := shebang.FindStringSubmatch(text)
+	if m == nil {
+		return []finding{{1, "#! names no program, such as /bin/sh."}}
+	}
+	language, known := map[string]syntax.LangVariant{"sh": syntax.LangPOSIX, "dash": syntax.LangPOSIX, "bash": syntax.LangBash}[m[1]]
+	if !known {
+		return nil
+	}
+	_, err := syntax.NewParser(syntax.Variant(language)).Parse(strings.NewReader(text), "")
+	if e, ok := errors.AsType[syntax.ParseError](err); ok {
+		return []finding{{int(e.Pos.Line()), e.Text}}
+	}
+	if e, ok := errors.AsType[syntax.LangError](err); ok {
+		return []finding{{int(e.Pos.Line()), fmt.Sprintf("Not every sh has %s: begin with #!/bin/bash.", e.Feature)}}
+	}
+	return nil
+}
+
+// cloudConfigKeys are the common ones of cloud-init's schema. Others are passed, unless they look like a slip for one of these.
+var cloudConfigKeys = strings.Fields(`apt bootcmd ca_certs chpasswd disable_root disk_setup final_message fqdn fs_setup groups growpart hostname keyboard locale
+	manage_etc_hosts mounts ntp package_reboot_if_required package_update package_upgrade packages password phone_home power_state preserve_hostname runcmd snap
+	ssh ssh_authorized_keys ssh_import_id ssh_keys ssh_pwauth swap timezone user users write_files yum_repos`)
+
+// cloudConfigLists are the keys whose value is a list.
+var cloudConfigLists = []string{"bootcmd", "mounts", "packages", "runcmd", "ssh_authorized_keys", "write_files"}
+
+func inCloudConfig(text string) (out []finding) {
+	var doc yaml.Node
+	if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
+		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil {
+			line, _ := strconv.Atoi(m[1])
+			return []finding{{line, "This is not YAML: " + m[2]}}
+		}
+		return []finding{{1, err.Error()}}
+	}
+	if len(doc.Content) == 0 || doc.Content[0].Tag == "!!null" {
+		return nil
+	}
+	root := doc.Content[0]
+	if root.Kind != yaml.MappingNode {
+		return []finding{{root.Line, "cloud-config is made of keys with values, such as packages: [nginx]."}}
+	}
+	seen := map[string]bool{}
+	for pair := range slices.Chunk(root.Content, 2) {
+		key, value := pair[0], pair[1]
+		switch meant := slipFor(key.Value); {
+		case seen[key.Value]:
+			out = append(out, finding{key.Line, key.Value + " is there twice, and only the last one counts."})
+		case meant != "":
+			out = append(out, finding{key.Line, fmt.Sprintf("cloud-init has no key %s. Did you mean %s?", key.Value, meant)})
+		case slices.Contains(cloudConfigLists, key.Value) && (value.Kind == yaml.ScalarNode || value.Kind == yaml.MappingNode):
+			out = append(out, finding{key.Line, key.Value + " takes a list: begin each item with a dash."})
+		case key.Value == "runcmd" || key.Value == "bootcmd":
+			for _, command := range value.Content {
+				if command.Kind == yaml.MappingNode {
+					out = append(out, finding{command.Line, "YAML reads a colon with a space as a key: put this command in quotes."})
+				}
+			}
+		}
+		seen[key.Value] = true
+	}
+	return out
+}
+
+// slipFor returns the known key from which another differs by case, dashes, underscores or a final s.
+func slipFor(key string) string {
+	if slices.Contains(cloudConfigKeys, key) || key == "ca-certs" {
+		return ""
+	}
+	bare := func(s string) string {
+		return strings.TrimSuffix(strings.NewReplacer("-", "", "_", "").Replace(strings.ToLower(s)), "s")
+	}
+	for _, known := range cloudConfigKeys {
+		if bare(known) == bare(key) {
+			return known
+		}
+	}
+	return ""
+}

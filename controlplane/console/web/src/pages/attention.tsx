@@ -1,0 +1,73 @@
+/** For the home page: what will go wrong if nobody looks, and what was done last. Who may not ask for one of them sees the rest. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { cloudwatch, ec2, target } from "../data/api.ts";
+import { cloud, useCloud } from "../data/cloud.ts";
+import { When } from "../parts/cells.tsx";
+import { Mark } from "../parts/mark.tsx";
+import { Part } from "../parts/parts.tsx";
+import { words } from "../words.ts";
+
+const w = words.attention;
+const day = 86_400_000;
+
+interface Concern { readonly text: string; readonly why: string; readonly to?: string }
+
+const sources: readonly ((region: string) => Promise<Concern[]>)[] = [
+  async (r) => (await cloudwatch(r, "DescribeAlarms", { StateValue: "ALARM", MaxRecords: 20 })).list("MetricAlarms")
+    .filter((a) => !a.text("AlarmName").startsWith("TargetTracking-")) // these fire in a group's ordinary work
+    .map((a) => ({ text: w.alarm(a.text("AlarmName")), why: a.text("StateReason"), to: "/monitoring" })),
+  async (r) => (await target<{ CertificateSummaryList: readonly { DomainName: string; CertificateArn: string; NotAfter: number }[] }>(r, "acm", "CertificateManager.ListCertificates", {})).CertificateSummaryList
+    .filter((c) => c.NotAfter * 1000 < Date.now() + 30 * day)
+    .map((c) => ({ text: w.certificate(c.DomainName, Math.floor((c.NotAfter * 1000 - Date.now()) / day)), why: w.renew(c.CertificateArn) })),
+  async (r) => {
+    const fresh = (await ec2(r, "DescribeSnapshots", { Owner: ["self"] })).list("snapshotSet").filter((s) => s.text("status") === "completed" && Date.parse(s.text("startTime")) > Date.now() - 7 * day);
+    const saved = new Set(fresh.map((s) => s.text("volumeId")));
+    const bare = [...cloud.instances.values()].filter((i) => i.region === r && i.state !== "terminated" && i.tags["aws:autoscaling:groupName"] === undefined && i.volumes.some((v) => !saved.has(v.id)));
+    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp(bare.slice(0, 3).map((i) => i.name || i.id), bare.length), to: "/storage" }];
+  },
+];
+
+/** Asks for something in all regions, again after a change and at most every two seconds. */
+function useEverywhere<T>(ask: (region: string) => readonly Promise<readonly T[]>[]): readonly T[] {
+  const c = useCloud();
+  const [all, set] = useState<readonly T[]>([]);
+  const [round, next] = useState(0);
+  useEffect(() => {
+    let current = true, timer = 0;
+    const [rest, instances] = [c.rest, c.instances];
+    void Promise.allSettled((c.session?.regions ?? []).flatMap(ask)).then((got) => {
+      if (!current) return;
+      set(got.flatMap((g) => (g.status === "fulfilled" ? g.value : [])));
+      timer = setInterval(() => (c.rest !== rest || c.instances !== instances) && next(round + 1), 2000);
+    });
+    return () => {
+      current = false;
+      clearInterval(timer);
+    };
+  }, [round]);
+  return all;
+}
+
+export function Attention(): VNode | null {
+  const full = useCloud().hosts.filter((h) => h.Up && h.FreeMiB < h.DiskMiB / 10).map((h): Concern => ({ text: w.disk(h.Name), why: w.free(Math.round(h.FreeMiB / 1024)), to: "/hosts" }));
+  const all = [...full, ...useEverywhere((r) => sources.map((ask) => ask(r)))];
+  if (all.length === 0) return null;
+  return <Part title={w.title}><ul class="events">{all.map((x) => <li class="event"><Mark is="warn" /><div><p>{x.to === undefined ? x.text : <a href={x.to}>{x.text}</a>}</p><p class="why">{x.why}</p></div></li>)}</ul></Part>;
+}
+
+interface Event { readonly EventId: string; readonly EventName: string; readonly EventTime: number; readonly Username?: string; readonly CloudTrailEvent: string }
+
+export function Latest(): VNode | null {
+  const most = 6;
+  const all = useEverywhere((r) => [target<{ Events: readonly Event[] }>(r, "cloudtrail", "CloudTrail_20131101.LookupEvents", { MaxResults: most }).then((got) => got.Events)]);
+  if (all.length === 0) return null;
+  return (
+    <Part title={w.latest} more={<a class="push" href="/account">{words.account.log}</a>}>
+      <ul class="events">{all.toSorted((a, b) => b.EventTime - a.EventTime).slice(0, most).map((e) => {
+        const refused = "errorCode" in (JSON.parse(e.CloudTrailEvent) as object);
+        return <li key={e.EventId} class="event"><Mark is={refused ? "no" : "done"} /><p>{refused && `${words.account.refused} `}{e.EventName} <span class="quiet">{e.Username}</span></p><When at={new Date(e.EventTime * 1000)} /></li>;
+      })}</ul>
+    </Part>
+  );
+}

@@ -1,0 +1,49 @@
+/** The newest entries of the servers' log, or the newest that wrote one row. For the operator. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { json } from "../data/api.ts";
+import { When } from "../parts/cells.tsx";
+import { Wrong } from "../parts/parts.tsx";
+import { count, words } from "../words.ts";
+
+const w = words.log;
+
+interface Entry {
+  readonly Index: number;
+  readonly Term: number;
+  readonly Time: string;
+  readonly Epoch: boolean;
+  readonly Refused: boolean;
+  readonly Action: string;
+  readonly Rows: readonly { readonly Table: string; readonly ID: string; readonly Deleted: boolean }[] | null;
+}
+
+/** To find a row's entries the server reads its whole log, so that is asked once; the log's end is asked every second. */
+export function Log({ row = "" }: { row?: string }): VNode {
+  const [entries, set] = useState<readonly Entry[]>([]);
+  const [wrong, setWrong] = useState<unknown>(null);
+  useEffect(() => {
+    let timer = 0, left = false;
+    const ask = async (): Promise<void> => {
+      if (!document.hidden || row !== "") await json<Entry[]>(`operator/log/recent?row=${row}`).then((got) => (set(got.reverse()), setWrong(null)), setWrong);
+      if (!left && row === "") timer = setTimeout(() => void ask(), 1000);
+    };
+    void ask();
+    return () => {
+      left = true;
+      clearTimeout(timer);
+    };
+  }, [row]);
+  if (entries.length === 0) return <Wrong of={wrong} />;
+  return (
+    <table class="table">
+      <thead><tr><th class="num">{w.entry}</th><th class="num p2">{w.term}</th><th>{w.what}</th><th class="p2 wide">{w.rows}</th><th class="p3">{w.age}</th></tr></thead>
+      <tbody>{entries.map((e) => (
+        <tr>
+          <td class="num">{count(e.Index)}</td><td class="num p2">{count(e.Term)}</td><td><span class="name">{e.Epoch ? w.leader : e.Refused ? w.refused(e.Action) : e.Action}</span></td>
+          <td class="p2 wide cut quiet" title={(e.Rows ?? []).map((r) => r.ID).join("\n")}>{[...new Set((e.Rows ?? []).map((r) => (r.Deleted ? w.deleted(r.Table) : r.Table)))].join(", ")}</td><td class="p3"><When at={new Date(e.Time)} /></td>
+        </tr>
+      ))}</tbody>
+    </table>
+  );
+}

@@ -1,0 +1,47 @@
+/** What the server says of a launch form while it is filled in. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { about, ec2Version, form, type Params } from "../data/api.ts";
+import { Mark } from "../parts/mark.tsx";
+import { Wrong } from "../parts/parts.tsx";
+import { count, words } from "../words.ts";
+
+const w = words.launching;
+
+/** Asks about a text once the typing pauses, and keeps the answer to the newest one. */
+function useAnswer<T>(path: string, body: URLSearchParams | string): [T | null, unknown] {
+  const [got, set] = useState<[T | null, unknown]>([null, null]);
+  useEffect(() => {
+    let current = true;
+    const timer = setTimeout(() => about<T>(path, body).then((answer) => current && set([answer, null]), (e: unknown) => current && set([null, e])), 300);
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [path, String(body)]);
+  return got;
+}
+
+export function Findings({ data }: { data: string }): VNode {
+  const [found] = useAnswer<readonly { line: number; text: string }[]>("user-data", data);
+  return <div role="status" class="stack">{found?.map((f) => <p class="error"><Mark is="warn" /><span>{w.line(f.line)}: {f.text}</span></p>)}</div>;
+}
+
+interface Made { readonly instances: number; readonly volumes: number; readonly gib: number; readonly zone: string; readonly hosts?: Readonly<Record<string, number>>; readonly why?: string }
+
+/** What would be made and where, or why nothing would. */
+export function Plan({ region, params, takes, quiet }: { region: string; params: Params; takes: string; quiet: boolean }): VNode {
+  const [made, wrong] = useAnswer<Made>(`plan/${region}`, form("RunInstances", ec2Version, params));
+  return (
+    <>
+      <dl class="facts">
+        <dt>{words.places.instances}</dt><dd>{String(params["MaxCount"])}</dd>
+        <dt>{w.takes}</dt><dd>{takes}</dd>
+        {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)}, {count(made.gib)} GiB</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
+        {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
+      </dl>
+      {made?.why !== undefined && <p class="why">{made.why}</p>}
+      {!quiet && <Wrong of={wrong} />}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** What makes a table behave like a spreadsheet. */
+import { isValidElement, type ComponentChildren, type VNode } from "preact";
+import { useState } from "preact/hooks";
+import { words } from "../words.ts";
+import { setQuery, useRoute } from "./route.ts";
+
+/** A cell of a spreadsheet: quoted, and never taken for a formula. */
+const cell = (text: string): string => `"${text.replace(/"/g, '""').replace(/^"*[=+\-@\t\r]/, "'$&")}"`;
+export const csv = (rows: readonly (readonly string[])[]): string => rows.map((r) => r.map(cell).join(",")).join("\r\n");
+
+/** Numbers within texts count as numbers: 9 GiB comes before 10 GiB. */
+export const natural = new Intl.Collator("en", { numeric: true }).compare;
+
+/** What a cell says, to be sorted, filtered and copied. Components in cells have no state, so they can be called here. */
+export function textOf(c: ComponentChildren): string {
+  if (Array.isArray(c)) return c.map(textOf).join("");
+  if (!isValidElement(c)) return typeof c === "string" || typeof c === "number" ? String(c) : "";
+  const props = c.props as { children?: ComponentChildren; class?: string; dateTime?: string };
+  if (typeof c.type === "function") return textOf((c.type as (p: object) => ComponentChildren)(props));
+  return props.class === "sub" ? "" : (props.dateTime ?? textOf(props.children));
+}
+
+/** A column's heading. The order is kept in the address, under `name`: ascending, descending, or as usual. */
+export function Heading({ name, column, title, kind }: { name: string; column: string; title: string; kind: string }): VNode {
+  const sort = useRoute().searchParams.get(name);
+  const state = sort === column ? "ascending" : sort === `-${column}` ? "descending" : undefined;
+  return <th class={kind} {...(state === undefined ? {} : { "aria-sort": state })}><button class="sorts" onClick={() => setQuery(name, state === "ascending" ? `-${column}` : state === "descending" ? "" : column)}>{title}</button></th>;
+}
+
+/** Which columns of a table somebody wants, remembered by the browser, and the menu to choose them. The first one stays. */
+export function useColumns(table: string, all: readonly string[], off: readonly string[] = []): [shown: (title: string) => boolean, menu: VNode] {
+  const key = `mica-hidden-${table}`;
+  const [hidden, setHidden] = useState<readonly string[]>(() => localStorage.getItem(key)?.split("\n") ?? off);
+  const toggle = (title: string): void => {
+    const next = hidden.includes(title) ? hidden.filter((t) => t !== title) : [...hidden, title];
+    localStorage.setItem(key, next.join("\n"));
+    setHidden(next);
+  };
+  return [(title) => !hidden.includes(title), (
+    <details class="menu p2">
+      <summary class="copy">{words.sheet.columns}</summary>
+      <div>{all.slice(1).map((title) => <label key={title} class="row"><input type="checkbox" class="check" checked={!hidden.includes(title)} onChange={() => toggle(title)} />{title}</label>)}</div>
+    </details>
+  )];
+}
+
+/** The rows that are selected, and what selects one more or one less. */
+export function useChoice(): [chosen: ReadonlySet<string>, toggle: (id: string) => void, choose: (ids: readonly string[]) => void] {
+  const [chosen, set] = useState<ReadonlySet<string>>(new Set());
+  const toggle = (id: string): void => set((was) => {
+    const next = new Set(was);
+    return next.delete(id) ? next : next.add(id);
+  });
+  return [chosen, toggle, (ids) => set(new Set(ids))];
+}
+
+/** Every word has to be somewhere in a text. */
+export function hasWords(wanted: string): (text: string) => boolean {
+  const all = wanted.toLowerCase().split(/\s+/);
+  return (text) => all.every((w) => text.toLowerCase().includes(w));
+}

@@ -1,0 +1,56 @@
+package services
+
+import (
+	"context"
+	"net/url"
+
+	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Preview tells what a call in a Query protocol means, and what it would do. It checks no rights.
+type Preview struct {
+	Registry *wire.Registry[*action.Call]
+}
+
+func (p Preview) read(signs string, form url.Values) (*wire.Action[*action.Call], wire.Input, error) {
+	of := p.Registry.Signed(signs)
+	if len(of) == 0 {
+		return nil, nil, apierr.New("InvalidAction", "There is no service %q.", signs)
+	}
+	a, err := p.Registry.Find(of[0], form.Get("Action"))
+	if err != nil {
+		return nil, nil, err
+	}
+	own := url.Values{}
+	for name, values := range form {
+		if name != "Action" && name != "Version" {
+			own[name] = values
+		}
+	}
+	in, err := a.Decode(own)
+	return a, in, err
+}
+
+// Decode returns a call's request. Its fields have the names that Amazon's SDKs use.
+func (p Preview) Decode(signs string, form url.Values) (any, error) {
+	_, in, err := p.read(signs, form)
+	return in, err
+}
+
+// Launch returns the rows that a RunInstances would write, by the code that launches.
+func (p Preview) Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error) {
+	a, in, err := p.read(wire.EC2.Signs, form)
+	if err != nil {
+		return nil, err
+	}
+	if a.Name != "RunInstances" { // other actions may do something besides writing rows
+		return nil, apierr.New("InvalidAction", "Only RunInstances can be previewed.")
+	}
+	return store.Rehearse(v, func(tx *store.Tx) error {
+		_, err := a.Call(&action.Call{Tx: tx, Context: ctx, Account: who.Account, Region: who.Region, Actor: who.ARN(), Identity: who}, in)
+		return err
+	})
+}

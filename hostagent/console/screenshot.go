@@ -1,0 +1,112 @@
+package console
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"io"
+)
+
+const (
+	// largestScreen bounds the pixels of a screen, whose size the guest chooses.
+	largestScreen = 4096 * 2304
+	// largestScreenshot is EC2's limit. A busy screen is compressed harder to keep it.
+	largestScreenshot = 100 << 10
+)
+
+// Screenshot reads one picture from QEMU's VNC server (RFC 6143), and returns it as a JPEG. Other viewers stay connected.
+func Screenshot(vnc io.ReadWriter) ([]byte, error) {
+	c := &viewer{r: bufio.NewReader(vnc), w: vnc}
+	picture := c.look()
+	if c.err != nil {
+		return nil, fmt.Errorf("the guest's screen: %w", c.err)
+	}
+	var out bytes.Buffer
+	for _, quality := range []int{85, 60, 35, 10} {
+		out.Reset()
+		if err := jpeg.Encode(&out, picture, &jpeg.Options{Quality: quality}); err != nil || out.Len() <= largestScreenshot {
+			return out.Bytes(), err
+		}
+	}
+	return out.Bytes(), nil
+}
+
+// viewer is the client's end of a connection. After the first error it reads and writes nothing.
+type viewer struct {
+	r   *bufio.Reader
+	w   io.Writer
+	err error
+}
+
+func (c *viewer) read(n int) []byte {
+	b := make([]byte, n)
+	if c.err == nil {
+		_, c.err = io.ReadFull(c.r, b)
+	}
+	return b
+}
+
+func (c *viewer) skip(n uint32) {
+	if c.err == nil {
+		_, c.err = io.CopyN(io.Discard, c.r, int64(n))
+	}
+}
+
+func (c *viewer) write(b ...byte) {
+	if c.err == nil {
+		_, c.err = c.w.Write(b)
+	}
+}
+
+func (c *viewer) fail(why string) {
+	if c.err == nil {
+		c.err = errors.New(why)
+	}
+}
+
+func (c *viewer) look() *image.RGBA {
+	u16 := func(b []byte) int { return int(binary.BigEndian.Uint16(b)) }
+	const noPassword, shared = 1, 1
+	c.read(12) // the server's version
+	c.write([]byte("RFB 003.008\n")...)
+	if !bytes.Contains(c.read(int(c.read(1)[0])), []byte{noPassword}) {
+		c.fail("it asks for a password")
+	}
+	c.write(noPassword)
+	c.read(4) // accepted, or the connection ends
+	c.write(shared)
+	head := c.read(24)
+	c.skip(binary.BigEndian.Uint32(head[20:])) // its name
+	size := image.Rect(0, 0, u16(head), u16(head[2:]))
+	if size.Empty() || size.Dx()*size.Dy() > largestScreen {
+		c.fail(fmt.Sprintf("it has %d by %d pixels", size.Dx(), size.Dy()))
+		return nil
+	}
+	c.write(0, 0, 0, 0, 32, 24, 0, 1, 0, 255, 0, 255, 0, 255, 0, 8, 16, 0, 0, 0) // SetPixelFormat: the bytes of image.RGBA
+	c.write(2, 0, 0, 1, 0, 0, 0, 0)                                              // SetEncodings: raw
+	c.write(append([]byte{3, 0, 0, 0, 0, 0}, head[:4]...)...)                    // FramebufferUpdateRequest: everything
+	const update, bell = 0, 2
+	kind := c.read(1)[0]
+	for kind == bell {
+		kind = c.read(1)[0]
+	}
+	if kind != update {
+		c.fail("it sent no picture")
+	}
+	picture := image.NewRGBA(size)
+	for n := u16(c.read(3)[1:]); n > 0 && c.err == nil; n-- {
+		h := c.read(12)
+		part := image.Rect(0, 0, u16(h[4:]), u16(h[6:])).Add(image.Pt(u16(h), u16(h[2:])))
+		if !part.In(size) || binary.BigEndian.Uint32(h[8:]) != 0 {
+			c.fail("it changed its size meanwhile")
+		}
+		for y := part.Min.Y; y < part.Max.Y && c.err == nil; y++ {
+			copy(picture.Pix[picture.PixOffset(part.Min.X, y):], c.read(4*part.Dx())) // JPEG ignores the fourth byte
+		}
+	}
+	return picture
+}
