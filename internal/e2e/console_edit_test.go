@@ -42,6 +42,20 @@ func TestConsoleEdits(t *testing.T) {
 	}
 	b.Click("Save")
 	m.until("<value>a=bc</value>", "DescribeTags")
+
+	b.Click("Snapshot")
+	b.Click("Restore beside")
+	b.Sees("/dev/sdf, 7 GiB")
+
+	// A form outlives its server.
+	b.Click("Launch")
+	b.Fill("Name", "half filled")
+	m.Kill()
+	b.Sees("trying again")
+	m.Up()
+	b.Sees("Live")
+	b.Do(chromedp.Click(".plan .main:enabled"))
+	m.until("<value>half filled</value>", "DescribeTags")
 	for _, s := range b.Trouble {
 		t.Error(s)
 	}

@@ -23,7 +23,7 @@ func TestConsoleShots(t *testing.T) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "8", "--sim-vcpus", "1024", "--sim-memory", "1024G"}})
+	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "8", "--sim-vcpus", "4096", "--sim-memory", "2048G"}})
 	b := m.Browser()
 	settle := time.Second
 	shoot := func(name, path string) {

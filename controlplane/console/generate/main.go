@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -26,10 +27,12 @@ const page = `<!doctype html>
 <title>Mica</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="/console/%s">
-<script type="module" src="/console/%s"></script>
+<script type="module" src="/console/%s"></script>%s
 <div id="console"></div>
 <noscript>Mica's console needs JavaScript. The AWS CLI and SDKs do not.</noscript>
 `
+
+var imported = regexp.MustCompile(`(?:from|import)"(/console/part-\w+\.js)"`)
 
 func main() {
 	check := flag.Bool("check", false, "write nothing")
@@ -76,7 +79,11 @@ func bundle() (map[string][]byte, error) {
 		}
 		files["dist/"+name] = f.Contents
 	}
-	files["dist/index.html"] = fmt.Appendf(nil, page, style, script)
+	var early string // what the script imports at once comes beside it, not after it
+	for _, m := range imported.FindAllSubmatch(files["dist/"+script], -1) {
+		early += fmt.Sprintf("\n<link rel=\"modulepreload\" href=%q>", m[1])
+	}
+	files["dist/index.html"] = fmt.Appendf(nil, page, style, script, early)
 	var err error
 	files["NOTICE"], err = notice()
 	return files, err

@@ -10,30 +10,27 @@ import { comeBack } from "./data/issuer.ts";
 import { Dialog } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
 import { Home } from "./pages/home.tsx";
-import { InstancePage } from "./pages/instance.tsx";
 import { Instances } from "./pages/instances.tsx";
-import { Launch } from "./pages/launch.tsx";
-import { Access, Images, Storage } from "./pages/lists.tsx";
-import { Network } from "./pages/network.tsx";
 import { Later } from "./parts/later.tsx";
 import { SignIn, Ways } from "./pages/signin.tsx";
 import { words } from "./words.ts";
 
+/** Home and the list of instances come with the first view, the other pages when they are opened. */
 function Page(): VNode {
-  const [, place, id, tab = ""] = useRoute().pathname.split("/");
-  if (place === "instances") return id === undefined || id === "" ? <Instances /> : <InstancePage key={id} id={id} tab={tab} />;
-  if (place === "network") return <Network tab={id ?? ""} />;
-  if (place === "storage") return <Storage />;
-  if (place === "images") return <Images />;
+  const [, place, id = "", tab = ""] = useRoute().pathname.split("/");
+  if (place === "instances") return id === "" ? <Instances /> : <Later key={id} load={async () => (await import("./pages/instance.tsx")).InstancePage} with={{ id, tab }} />;
+  if (place === "network") return <Later key={place} load={async () => (await import("./pages/network.tsx")).Network} with={{ tab: id }} />;
+  if (place === "storage") return <Later key={place} load={async () => (await import("./pages/lists.tsx")).Storage} with={{}} />;
+  if (place === "images") return <Later key={place} load={async () => (await import("./pages/lists.tsx")).Images} with={{}} />;
   if (place === "access" && (id === "users" || id === "roles") && tab !== "") return <Later key={`${id} ${tab}`} load={async () => (await import("./pages/identity.tsx")).Identity} with={{ kind: id, name: decodeURIComponent(tab) }} />;
-  if (place === "access") return <Access />;
-  if (place === "launch") return <Launch />;
+  if (place === "access") return <Later key={place} load={async () => (await import("./pages/lists.tsx")).Access} with={{}} />;
+  if (place === "launch") return <Later key={place} load={async () => (await import("./pages/launch.tsx")).Launch} with={{}} />;
   if (place === "hosts") return <Later key={place} load={async () => (await import("./pages/hosts.tsx")).Hosts} with={{}} />;
   if (place === "find") return <Later key={place} load={async () => (await import("./pages/find.tsx")).Find} with={{}} />;
-  if (place === "scaling") return <Later key={`${place} ${id} ${tab}`} load={async () => (await import("./pages/scaling.tsx")).Scaling} with={{ region: id ?? "", name: decodeURIComponent(tab) }} />;
-  if (place === "monitoring") return <Later key={`${place} ${id}`} load={async () => (await import("./pages/monitoring.tsx")).Monitoring} with={{ name: decodeURIComponent(id ?? "") }} />;
-  if (place === "account") return <Later key={place} load={async () => (await import("./pages/account.tsx")).Account} with={{ tab: id ?? "" }} />;
-  if (place === "learn") return <Later key={place} load={async () => (await import("./pages/learn.tsx")).Learn} with={{ lesson: id ?? "" }} />;
+  if (place === "scaling") return <Later key={`${place} ${id} ${tab}`} load={async () => (await import("./pages/scaling.tsx")).Scaling} with={{ region: id, name: decodeURIComponent(tab) }} />;
+  if (place === "monitoring") return <Later key={`${place} ${id}`} load={async () => (await import("./pages/monitoring.tsx")).Monitoring} with={{ name: decodeURIComponent(id) }} />;
+  if (place === "account") return <Later key={place} load={async () => (await import("./pages/account.tsx")).Account} with={{ tab: id }} />;
+  if (place === "learn") return <Later key={place} load={async () => (await import("./pages/learn.tsx")).Learn} with={{ lesson: id }} />;
   return <Home />;
 }
 
@@ -44,7 +41,8 @@ function Console(): VNode | null {
   const [wrong, setWrong] = useState<unknown>(null); // with what an issuer sent
   const begin = (s: Session): void => {
     setEnded(false);
-    void cloud.begin(s).catch(() => {});
+    // The most used pages are fetched behind the first view, so that they open at once.
+    void cloud.begin(s).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/network.tsx"), import("./pages/lists.tsx")])).catch(() => {});
   };
   useEffect(() => {
     onSessionEnd(() => setEnded(cloud.session !== null));

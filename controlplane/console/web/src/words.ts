@@ -4,6 +4,9 @@ const number = new Intl.NumberFormat("en-GB");
 export const count = (n: number): string => number.format(n);
 export const plural = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`;
 
+/** Numbers within texts count as numbers: 9 GiB comes before 10 GiB. */
+export const natural = new Intl.Collator("en", { numeric: true }).compare;
+
 const clock = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 export const timeOf = (at: Date): string => clock.format(at);
 /** A moment in the viewer's zone, for a title: with UTC beside it. */
@@ -55,7 +58,7 @@ export const words = {
   },
   ended: { title: "Your session has ended", text: "Nothing you typed is lost: sign in, and go on where you were.", go: "Go on" },
   home: {
-    well: "All is well",
+    well: "Nothing is down",
     wrong: (n: number) => `${plural(n, "thing")} ${n === 1 ? "needs" : "need"} you`,
     sum: (n: number, hosts: number) => `${plural(n, "instance")} ${n === 1 ? "runs" : "run"}${hosts > 0 ? ` on ${plural(hosts, "host")}` : ""}.`,
     running: "Running",
@@ -64,6 +67,7 @@ export const words = {
     stopped: "stopped by itself",
     down: "is down",
     start: "Start",
+    others: (n: number) => `and ${count(n)} more`,
     squares: "a square is an instance",
   },
   instances: {
@@ -123,7 +127,7 @@ export const words = {
     certificate: (name: string, days: number) => `The certificate of ${name} ${days < 0 ? "has ended" : `ends in ${plural(days, "day")}`}`,
     renew: (arn: string) => `Import a new one with aws acm import-certificate --certificate-arn ${arn}`,
     unsaved: (n: number, region: string) => `${plural(n, "instance")} in ${region} ${n === 1 ? "has" : "have"} no backup`,
-    backUp: (names: readonly string[], n: number) => `A volume of ${names.join(", ")}${n > names.length ? " and others" : ""} has no snapshot from the last week. A lifecycle policy or mica backup on makes them by itself.`,
+    backUp: (names: readonly string[]) => `A volume of ${names.slice(0, 3).join(", ")}${names.length > 3 ? " and others" : ""} has no snapshot from the last week. A lifecycle policy or mica backup on makes them by itself.`,
     disk: (host: string) => `The disk of ${host} is nearly full`,
     free: (gib: number) => `${count(gib)} GiB are free. Guests pause when it is full.`,
   },

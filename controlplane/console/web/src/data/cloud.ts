@@ -1,7 +1,7 @@
 /** What the pages know of the cloud, kept true by the stream of changes. */
 import { useEffect, useReducer } from "preact/hooks";
 import { ec2, json, type Node } from "./api.ts";
-import { states } from "../words.ts";
+import { natural, states } from "../words.ts";
 
 export interface Session {
   readonly account: string;
@@ -127,9 +127,9 @@ export class Cloud {
     this.tell();
   }
 
-  /** Asks for all instances of all regions, and for hosts meanwhile. */
+  /** Asks for all instances of all regions, and for hosts once the first of them are shown. */
   async all(): Promise<void> {
-    const hosts = this.operator();
+    let hosts: Promise<void> | undefined;
     const found = new Map<string, Instance>();
     await Promise.all((this.session?.regions ?? []).map(async (region) => {
       let token = "";
@@ -141,6 +141,7 @@ export class Cloud {
           this.instances = new Map(found);
           this.tell();
         }
+        hosts ??= this.operator();
       } while (token !== "");
     }));
     this.instances = found;
@@ -152,7 +153,7 @@ export class Cloud {
   private async operator(): Promise<void> {
     if (this.session?.operator !== true) return;
     const [hosts, on] = await Promise.all([json<Host[]>("operator/hosts"), json<{ ID: string; Host: string }[]>("operator/instances")]);
-    this.hosts = hosts;
+    this.hosts = hosts.sort((a, b) => natural(a.Name, b.Name));
     this.hostsKnown = true;
     this.hostOf = new Map(on.map((i) => [i.ID, i.Host]));
     this.tell();
@@ -249,6 +250,5 @@ export function matching(list: readonly Instance[], text: string): readonly Inst
   });
 }
 
-const byName = new Intl.Collator("en", { numeric: true }).compare;
 const order: readonly State[] = ["failed", "pending", "moving", "stopping", "running", "stopped", "terminated"];
-export const byNeed = (a: Instance, b: Instance): number => order.indexOf(a.state) - order.indexOf(b.state) || byName(a.name || a.id, b.name || b.id);
+export const byNeed = (a: Instance, b: Instance): number => order.indexOf(a.state) - order.indexOf(b.state) || natural(a.name || a.id, b.name || b.id);

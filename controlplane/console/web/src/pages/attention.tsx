@@ -24,7 +24,7 @@ const sources: readonly ((region: string) => Promise<Concern[]>)[] = [
     const fresh = (await ec2(r, "DescribeSnapshots", { Owner: ["self"] })).list("snapshotSet").filter((s) => s.text("status") === "completed" && Date.parse(s.text("startTime")) > Date.now() - 7 * day);
     const saved = new Set(fresh.map((s) => s.text("volumeId")));
     const bare = [...cloud.instances.values()].filter((i) => i.region === r && i.state !== "terminated" && i.tags["aws:autoscaling:groupName"] === undefined && i.volumes.some((v) => !saved.has(v.id)));
-    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp(bare.slice(0, 3).map((i) => i.name || i.id), bare.length), to: "/storage" }];
+    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp([...new Set(bare.map((i) => i.name || i.id))]), to: "/storage" }];
   },
 ];
 
@@ -66,7 +66,7 @@ export function Latest(): VNode | null {
     <Part title={w.latest} more={<a class="push" href="/account">{words.account.log}</a>}>
       <ul class="events">{all.toSorted((a, b) => b.EventTime - a.EventTime).slice(0, most).map((e) => {
         const refused = "errorCode" in (JSON.parse(e.CloudTrailEvent) as object);
-        return <li key={e.EventId} class="event"><Mark is={refused ? "no" : "done"} /><p>{refused && `${words.account.refused} `}{e.EventName} <span class="quiet">{e.Username}</span></p><When at={new Date(e.EventTime * 1000)} /></li>;
+        return <li key={e.EventId} class="event"><Mark is={refused ? "no" : "done"} /><p>{refused && `${words.account.refused} `}{e.EventName} <span class="quiet">{e.Username}</span></p><span class="p2"><When at={new Date(e.EventTime * 1000)} /></span></li>;
       })}</ul>
     </Part>
   );

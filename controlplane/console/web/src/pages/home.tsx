@@ -10,6 +10,8 @@ import { Empty } from "./instances.tsx";
 
 /** Up to so many instances of a kind are written out by name; more are squares. */
 const written = 12;
+/** Of more than so many, the first have squares: those that need somebody come first. */
+const squares = 400;
 
 export function Home(): VNode {
   const c = useCloud();
@@ -59,7 +61,7 @@ function Kind({ name, list }: { name: string; list: readonly Instance[] }): VNod
       <a class="name" href={`/instances?find=${encodeURIComponent(name)}`} title={name}><b>{name}</b></a>
       <span class="num">{count(up)}<span class="faint"> of {count(list.length)}</span></span>
       {list.length > written
-        ? <span class="cells" role="img" aria-label={plural(list.length, "instance")}>{list.map((i) => <i class={i.state} title={`${i.name || i.id}: ${states[i.state]}`} />)}</span>
+        ? <span class="cells" role="img" aria-label={plural(list.length, "instance")}>{list.slice(0, squares).map((i) => <i class={i.state} title={`${i.name || i.id}: ${states[i.state]}`} />)}{list.length > squares && <span class="faint others">{words.home.others(list.length - squares)}</span>}</span>
         : <span class="names">{list.map((i) => <Named i={i} />)}</span>}
     </li>
   );

@@ -19,7 +19,7 @@ export function Hosts(): VNode {
   return (
     <Frame title={w.title} command="mica host list">
       <div class="head"><h1>{w.title}</h1><span class="quiet">{!c.hostsKnown ? "" : c.hosts.length === 0 ? w.none : w.sum(c.hosts.filter((h) => h.Up).length)}</span><button class="btn push" onClick={() => add(true)}>{w.add}</button></div>
-      <table class="table">
+      <table class="table hosts">
         <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><th class="p4">Version</th><td /></tr></thead>
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>

@@ -7,8 +7,8 @@ import { Named } from "../parts/mark.tsx";
 import { Command, Copy, Dialog, Wrong, useWork } from "../parts/parts.tsx";
 import { go, setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
-import { Heading, csv, natural, useChoice, useColumns } from "../parts/sheet.tsx";
-import { moment, since, words } from "../words.ts";
+import { Heading, csv, useChoice, useColumns } from "../parts/sheet.tsx";
+import { moment, natural, since, words } from "../words.ts";
 
 const w = words.instances;
 

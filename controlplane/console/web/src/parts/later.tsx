@@ -1,9 +1,25 @@
 /** A part of the pages that is loaded when it is looked at. */
 import type { ComponentType, VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { Failure, json } from "../data/api.ts";
+import { words } from "../words.ts";
 
 export function Later<P extends object>({ load, with: props }: { load: () => Promise<ComponentType<P>>; with: P }): VNode | null {
   const [Part, set] = useState<ComponentType<P> | null>(null);
-  useEffect(() => void load().then((c) => set(() => c), () => location.reload()), []); // what is not there any more is of an older version of Mica
-  return Part === null ? null : <Part {...props} />;
+  const [away, setAway] = useState(false);
+  useLayoutEffect(() => {
+    let timer = 0, left = false;
+    // A part that does not come is of an older version of Mica, or the server is away. Either way a reload helps, once the server answers.
+    const reload = (): void => void json("session").then(() => left || location.reload(), (e: unknown) => {
+      if (e instanceof Failure && e.status === 401) location.reload();
+      setAway(true);
+      if (!left) timer = setTimeout(reload, 2000);
+    });
+    load().then((c) => set(() => c), reload);
+    return () => {
+      left = true;
+      clearTimeout(timer);
+    };
+  }, []);
+  return Part !== null ? <Part {...props} /> : away ? <p class="notice" role="status">{words.failed.unreachable}</p> : null;
 }

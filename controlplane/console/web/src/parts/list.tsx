@@ -2,11 +2,11 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
-import { words } from "../words.ts";
+import { natural, words } from "../words.ts";
 import { Copy, Dialog, Part, Wrong, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 import { Rows } from "./rows.tsx";
-import { Heading, csv, hasWords, natural, textOf, useChoice, useColumns } from "./sheet.tsx";
+import { Heading, csv, hasWords, textOf, useChoice, useColumns } from "./sheet.tsx";
 
 export interface Deed {
   readonly name: string;

@@ -8,9 +8,6 @@ import { setQuery, useRoute } from "./route.ts";
 const cell = (text: string): string => `"${text.replace(/"/g, '""').replace(/^"*[=+\-@\t\r]/, "'$&")}"`;
 export const csv = (rows: readonly (readonly string[])[]): string => rows.map((r) => r.map(cell).join(",")).join("\r\n");
 
-/** Numbers within texts count as numbers: 9 GiB comes before 10 GiB. */
-export const natural = new Intl.Collator("en", { numeric: true }).compare;
-
 /** What a cell says, to be sorted, filtered and copied. Components in cells have no state, so they can be called here. */
 export function textOf(c: ComponentChildren): string {
   if (Array.isArray(c)) return c.map(textOf).join("");

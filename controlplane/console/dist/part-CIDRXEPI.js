@@ -1,4 +1,4 @@
-import{a as L,b as B}from"/console/part-GSJJER7G.js";import{d as p}from"/console/part-7Q7SAX27.js";import{G as T,J as e,K as D,L as I,M as N,O as u,Q as E,b,d as y,f as k,h as v,m as A,p as x,q as m}from"/console/part-PH6KWB2V.js";var w=`# The lab: a cluster to break
+import{a as L,b as B}from"/console/part-E64PR226.js";import{d as p}from"/console/part-55QG6H23.js";import{H as T,K as e,L as D,M as I,N,P as u,R as E,b,d as y,f as k,h as v,n as A,q as x,r as m}from"/console/part-XF3HNX3T.js";var w=`# The lab: a cluster to break
 
 \`mica lab\` makes a whole cluster on one machine: servers, hosts with a libvirtd of their own and real guests, and a switch
 between them. Everything that happens to clusters can be done to it and taken back. This page brings one up, says what each
