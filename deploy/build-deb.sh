@@ -28,6 +28,7 @@ install -D -m 644 "$here/debian/sysctl.conf" "$tree/usr/lib/sysctl.d/60-mica.con
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"
 install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
 if [ -e "$here/../NOTICE" ]; then install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"; fi
+install -D -m 644 "$here/grafana.json" "$tree/usr/share/mica/grafana.json"
 install -D -m 644 "$here/../README.md" "$tree/usr/share/doc/mica/README.md"
 for shell in bash zsh fish; do
     case $shell in

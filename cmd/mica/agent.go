@@ -76,6 +76,7 @@ func agentCommand() *cobra.Command {
 	hostFlags(c)
 	joinFlags(c)
 	c.Flags().String("zone", "", "zone of this host, a letter or a full name (default: the first)")
+	c.Flags().String("listen-metrics", "", "address where anybody may read /metrics, such as 127.0.0.1:9180; empty for none")
 	c.Flags().Lookup("host-zone").Hidden = true
 	c.Flags().StringSlice("region", []string{"us-east-1"}, "regions that are served")
 	_ = c.Flags().MarkHidden("region") // the servers say which
@@ -188,7 +189,15 @@ func runAgent(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink
 	if err != nil {
 		return err
 	}
-	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: up.Found, accept: up.Accept, removed: up.Removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
+	metrics := newRegistry()
+	if cfg.ListenMetrics != "" {
+		stop, err := serveMetrics(cfg.ListenMetrics, metrics)
+		if err != nil {
+			return err
+		}
+		defer stop()
+	}
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: up.Found, accept: up.Accept, removed: up.Removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
 		return up.Get(ctx, pathImages+digest)
 	}})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/logs"
 	"github.com/micacloud/mica/controlplane/trail"
 	"github.com/micacloud/mica/imagestore/repository"
 )
@@ -91,12 +92,12 @@ func (s *serverProcess) lookupCalls(ctx context.Context, q trail.Query) (trail.F
 }
 
 // keepCalls writes calls down, and brings them to accounts' trails.
-func (s *serverProcess) keepCalls(ctx context.Context) {
+func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	s.bg.wg.Go(func() { s.journal.Run(ctx) })
 	if s.cluster != nil {
 		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
 	}
-	courier := &trail.Courier{DB: s.node, Servers: s.journals, Put: s.putTrail, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
+	courier := &trail.Courier{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
 	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, courier.Run) })
 }
 

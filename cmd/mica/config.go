@@ -24,6 +24,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/ec2"
+	"github.com/micacloud/mica/controlplane/eventbus"
 	"github.com/micacloud/mica/controlplane/schedule"
 	"github.com/micacloud/mica/controlplane/trail"
 	"github.com/micacloud/mica/imagestore/repository"
@@ -47,6 +48,8 @@ type config struct {
 	Listen     string `koanf:"listen"`
 	ListenHTTP string `koanf:"listen-http"`
 	ListenDNS  string `koanf:"listen-dns"`
+	// ListenMetrics is for an agent by itself, which has no API.
+	ListenMetrics string `koanf:"listen-metrics"`
 	// SerialListen is where SSH reaches serial consoles.
 	SerialListen string        `koanf:"serial-console-listen"`
 	ServerName   []string      `koanf:"server-name"`
@@ -82,6 +85,9 @@ type config struct {
 
 	EventCommand []string `koanf:"event-command"`
 	EventReach   []string `koanf:"event-reach"`
+	SMTP         string   `koanf:"smtp"`
+	SMTPFrom     string   `koanf:"smtp-from"`
+	RemoteWrite  string   `koanf:"remote-write"`
 
 	ImageBucket []string `koanf:"image-bucket"`
 	ImageReach  []string `koanf:"image-reach"`
@@ -128,6 +134,7 @@ type config struct {
 
 	eventCommands map[string]string
 	eventReach    []netip.Prefix
+	mailer        *eventbus.Mailer
 	imageBuckets  map[string]string
 	imageReach    []netip.Prefix
 	// serverOnly and hostOnly say that only the one is in this process.
@@ -182,6 +189,9 @@ func apiFlags(c *cobra.Command) {
 	f.String("trails", "", "where the buckets of accounts' trails are, the same for all servers: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (default: trails in the leader's data directory)")
 	f.StringSlice("event-command", nil, "`name=program` that rules of the operator's account may send events to, on standard input")
 	f.StringSlice("event-reach", nil, "addresses and networks that events may be sent to, beside the internet")
+	f.String("smtp", "", "the mail server for topics, on every server: smtp://HOST[:PORT], smtps://USER:PASSWORD@HOST, or @FILE")
+	f.String("smtp-from", "", "the `address` that mail comes from")
+	f.String("remote-write", "", "a Prometheus remote write `URL` that gets all samples too, on every server; or @FILE")
 	f.StringSlice("image-bucket", nil, "`NAME=PLACE` of a bucket that accounts may import images from and export them to: a folder that all hosts have, or s3://BUCKET/PREFIX?endpoint=https://HOST; ACCOUNT/NAME=PLACE is for one account")
 	f.StringSlice("image-reach", nil, "addresses and networks that accounts may import images from, beside the internet")
 	f.String("metadata-tokens", "optional", "optional, or required: new instances take version 2 of the metadata service alone, unless their account or launch says otherwise")
@@ -472,6 +482,9 @@ func (c *config) checkValues() error {
 		return err
 	}
 	if c.eventCommands, err = parseCommands(c.EventCommand); err != nil {
+		return err
+	}
+	if c.mailer, err = c.newMailer(); err != nil {
 		return err
 	}
 	if c.eventReach, err = parseNetworks(c.EventReach); err != nil {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -290,6 +291,10 @@ func TestDocumentedMetrics(t *testing.T) {
 		t.Errorf("a request was not counted; there are %v", slices.Sorted(maps.Keys(exist)))
 	}
 	_, text := userDocs(t)
+	dashboard, err := os.ReadFile("../../deploy/grafana.json")
+	if text["deploy/grafana.json"] = string(dashboard); err != nil || !json.Valid(dashboard) {
+		t.Errorf("the dashboard is no JSON: %v", err)
+	}
 	named := regexp.MustCompile(`\bmica_[a-z0-9_]+`)
 	for file, body := range text {
 		for _, m := range named.FindAllString(body, -1) {
@@ -310,6 +315,7 @@ func hostMetrics(t *testing.T) []string {
 	t.Helper()
 	reg := prometheus.NewRegistry()
 	metrics.Missed(reg)
+	metrics.HypervisorUp(reg, func() float64 { return 1 })
 	s := metrics.NewServices(reg)
 	s.IMDS(200)
 	s.DHCP("ACK")
@@ -361,14 +367,13 @@ func scrapeSimulated(t *testing.T) []string {
 		return resp != nil && resp.StatusCode == http.StatusOK
 	})
 	get("/?Action=DescribeInstances") // unsigned: refused, and counted
-	resp := get("/metrics")
-	if resp == nil || resp.StatusCode != http.StatusOK {
-		t.Fatalf("metrics: %v", resp)
-	}
-	body, err := io.ReadAll(resp.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
+	var body []byte
+	testkit.Wait(t, 2*time.Minute, "metrics that tell of the host", func() bool {
+		if resp := get("/metrics"); resp != nil {
+			body, _ = io.ReadAll(resp.Body)
+		}
+		return strings.Contains(string(body), "mica_host_up")
+	})
 	var names []string
 	for _, m := range regexp.MustCompile(`(?m)^# TYPE (mica_\S+) `).FindAllStringSubmatch(string(body), -1) {
 		names = append(names, m[1])

@@ -32,7 +32,16 @@ func parseCommands(all []string) (map[string]string, error) {
 }
 
 func (s *serverProcess) newTargets() *eventbus.Targets {
-	return &eventbus.Targets{Operator: s.cfg.AccountID, Commands: s.cfg.eventCommands, Dir: filepath.Join(s.cfg.DataDir, "events"), Reach: s.cfg.eventReach}
+	return &eventbus.Targets{Operator: s.cfg.AccountID, Commands: s.cfg.eventCommands, Dir: filepath.Join(s.cfg.DataDir, "events"), Reach: s.cfg.eventReach, Mail: s.cfg.mailer}
+}
+
+// newMailer returns nil without a mail server.
+func (c *config) newMailer() (*eventbus.Mailer, error) {
+	server, err := secretText("smtp", c.SMTP)
+	if err != nil || server == "" {
+		return nil, err
+	}
+	return eventbus.NewMailer(server, c.SMTPFrom)
 }
 
 // events streams what happens, as JSON lines, or lists what waits for its targets. The stream ends

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"github.com/prometheus/client_golang/prometheus/collectors"
 	"google.golang.org/grpc"
 
 	"github.com/micacloud/mica/controlplane/action"
@@ -33,10 +32,12 @@ import (
 	"github.com/micacloud/mica/controlplane/events"
 	"github.com/micacloud/mica/controlplane/iam"
 	"github.com/micacloud/mica/controlplane/instanceconnect"
+	"github.com/micacloud/mica/controlplane/logs"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/quota"
 	"github.com/micacloud/mica/controlplane/server"
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/sns"
 	"github.com/micacloud/mica/controlplane/ssm"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/trail"
@@ -87,8 +88,7 @@ type serverProcess struct {
 // startServer opens the state and starts what works on it. The API is served later,
 // when the hosts are there.
 func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *config, log *slog.Logger) (*serverProcess, error) {
-	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: prometheus.NewRegistry(), visitors: dispatch.NewVisitors()}
-	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewVisitors()}
 	if err := s.listen(); err != nil {
 		return nil, err
 	}
@@ -124,7 +124,14 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	}, func() float64 { return float64(s.dispatch.Differences()) }))
 	s.journal = s.newJournal()
 	targets := s.newTargets()
+	remote, err := s.remoteWriter()
+	if err != nil {
+		return err
+	}
 	samples, logEvents := s.openTelemetry()
+	samples.Remote = remote
+	lines := &logs.Writer{Events: logEvents, Metrics: samples, Post: targets.Post, Log: s.log}
+	s.dispatch.Lines = lines.Write
 	if cfg.GuestMetrics {
 		s.dispatch.Metrics = samples
 	}
@@ -136,7 +143,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 			Placement: cfg.policy(), Quotas: cfg.quotas, RequireTokens: cfg.Metadata == "required",
 			ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
 		}, SSM: ssm.Deps{Publisher: cfg.AccountID}, CloudTrail: cloudtrail.Deps{Lookup: s.lookupCalls}, Events: events.Deps{Target: targets.Check}, Keys: s.keys, EBS: ebs.Deps{Command: s.dispatch.Command, Keys: s.keys},
-			CloudWatch: cloudwatch.Deps{Metrics: samples}, Logs: logEvents},
+			CloudWatch: cloudwatch.Deps{Metrics: samples}, Logs: lines, SNS: sns.Deps{Mail: cfg.mailer != nil, Operator: cfg.AccountID}},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})
 	if err != nil {
@@ -171,7 +178,10 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	c, bg := newGroup(ctx)
 	s.bg = bg
 	s.joinCluster(c)
-	s.keepCalls(c)
+	s.keepCalls(c, lines)
+	if remote != nil {
+		bg.wg.Go(func() { remote.Run(c) })
+	}
 	s.mirror(c, "/v1/peer/metrics", &samples.Mirror)
 	s.mirror(c, "/v1/peer/log-events", &logEvents.Mirror)
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })

@@ -20,6 +20,15 @@ func (s *serverProcess) openTelemetry() (*telemetry.Metrics, *telemetry.Logs) {
 	return telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, "metrics"), s.log), telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, "log-events"), s.log, retention)
 }
 
+// remoteWriter returns nil unless samples are to go to a store of the operator's too.
+func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
+	address, err := secretText("remote-write", s.cfg.RemoteWrite)
+	if err != nil || address == "" {
+		return nil, err
+	}
+	return telemetry.NewRemote(address, s.log)
+}
+
 // mirror keeps a store the same as the other servers', which ask each other at a path.
 func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mirror) {
 	if s.cluster == nil {

@@ -55,7 +55,7 @@ func (x *Actions) Check(r store.Reader, a *model.Alarm, arn string) error {
 	case serviceOf(arn) == "":
 		return fmt.Errorf("%q is no ARN", arn)
 	case !ok:
-		return fmt.Errorf("alarms cannot do %s here, as there is no such service; a rule of EventBridge on the source aws.cloudwatch sends changes of alarms to webhooks and programs", arn)
+		return fmt.Errorf("alarms cannot do %s here, as there is no such service; they can publish to a topic of SNS, or post to arn:aws:mica:::webhook/URL", arn)
 	case do.Check == nil:
 		return nil
 	}

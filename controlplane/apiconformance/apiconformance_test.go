@@ -93,6 +93,9 @@ func TestLaws(t *testing.T) {
 				return url.Values{"LaunchTemplateId": {launchTemplate}, "SetDefaultVersion": {"2"}}
 			},
 			"RequestSpotInstances": func(store.View) url.Values { return url.Values{"LaunchSpecification.ImageId": {image}} },
+			"RequestSpotFleet": func(store.View) url.Values {
+				return url.Values{"SpotFleetRequestConfig.IamFleetRole": {caretaker}, "SpotFleetRequestConfig.TargetCapacity": {"1"}, "SpotFleetRequestConfig.LaunchSpecifications.1.ImageId": {image}}
+			},
 			"CreateFleet": func(store.View) url.Values {
 				return url.Values{"LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId": {launchTemplate}, "LaunchTemplateConfigs.1.Overrides.1.ImageId": {image}, "TargetCapacitySpecification.TotalTargetCapacity": {"1"}}
 			},
@@ -133,6 +136,12 @@ func TestLaws(t *testing.T) {
 			"logs": {
 				{"CreateLogGroup", `{"logGroupName": "web", "tags": {"team": "a"}}`},
 				{"CreateLogStream", `{"logGroupName": "web", "logStreamName": "one"}`},
+				{"PutMetricFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "metricTransformations": [{"metricName": "Errors", "metricNamespace": "App", "metricValue": "1"}]}`},
+				{"PutSubscriptionFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "destinationArn": "https://events.example/in"}`},
+			},
+			"sns": {
+				{"CreateTopic", "Name=pages&Tags.member.1.Key=team&Tags.member.1.Value=a"},
+				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
 			},
 			"cloudwatch": {
 				{"PutDashboard", "DashboardName=web&DashboardBody={}"},
@@ -222,6 +231,12 @@ func plausible(v store.View) map[string]string {
 		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
 	}
 	maps.Copy(out, accessNames)
+	for x := range store.Topics.List(v) {
+		out["sns.TopicArn"], out["sns.ResourceArn"] = x.ID, x.ID
+	}
+	for x := range store.Subscriptions.List(v) {
+		out["sns.SubscriptionArn"] = x.ID
+	}
 	for x := range store.Certificates.List(v) {
 		out["CertificateArn"] = x.ID
 	}

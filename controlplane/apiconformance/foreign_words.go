@@ -36,8 +36,8 @@ func unowned(things map[string]string) map[string]string {
 		case strings.HasPrefix(p, "{own:") || p == "{shared}":
 		case p == "{account}":
 			out[p] = "999999999999"
-		case p == "{fleet}":
-			out[p] = "fleet-0fedcba9-8765-4321-8fed-cba987654321"
+		case p == "{fleet}" || p == "{sfr}":
+			out[p] = strings.Trim(p, "{}") + "-0fedcba9-8765-4321-8fed-cba987654321"
 		case isID && someID.MatchString(thing):
 			out[p] = prefix + "-0fedcba9876543210"
 		default:

@@ -105,6 +105,8 @@ var few = map[string]string{
 	"AttachLoadBalancerTargetGroups": "50 target groups", "AttachTrafficSources": "50 target groups", "DetachLoadBalancerTargetGroups": "50 target groups", "DetachTrafficSources": "50 target groups",
 	"DisableMetricsCollection": "one group", "EnableMetricsCollection": "one group", "PutScalingPolicy": "one group", "ResumeProcesses": "one group", "SuspendProcesses": "one group",
 	"CancelSpotInstanceRequests": "100 rows", "RequestSpotInstances": "100 rows", "DeleteFleets": "100 rows",
+	"BatchDeleteScheduledAction": "one group", "BatchPutScheduledUpdateGroupAction": "one group", "PutNotificationConfiguration": "one group",
+	"CancelSpotFleetRequests": "100 rows", "ModifySpotFleetRequest": "one fleet", "CreateTrustStore": fiftyTags, "CreateTopic": fiftyTags, "PutMetricFilter": "one transformation",
 	"CreateFleet": "1,000 instances, as RunInstances", "ModifyFleet": "1,000 instances, as RunInstances",
 	"ModifyListenerAttributes":                  "one listener",
 	"CreateInstanceConnectEndpoint":             "the groups of one interface",

@@ -76,7 +76,11 @@ func New(c Config) (*Server, error) {
 	if s.Front, err = server.New(c.Front, s.DB, s.Registry, c.Callers); err != nil {
 		return nil, err
 	}
+	if c.Front.Metrics != nil {
+		c.Front.Metrics.MustRegister(collector{c.Node})
+	}
 	groups := &autoscaling.Runner{Registry: s.Registry, Log: c.Log}
+	forecasts := autoscaling.Forecaster{Metrics: c.Services.CloudWatch.Metrics}
 	policies := &dlm.Runner{Registry: s.Registry, Access: &iam.Access{}, Log: c.Log}
 	nodes := elasticloadbalancing.Nodes{PublicPool: c.Services.EC2.PublicPool}
 	market := services.Market(c.Services)
@@ -85,6 +89,7 @@ func New(c Config) (*Server, error) {
 		Services: []control.Loop{
 			{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute},
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
+			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},
 			{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}},
 			{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2},
 			{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4},

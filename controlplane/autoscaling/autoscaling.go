@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/alarm"
+	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -26,7 +27,7 @@ type API struct {
 }
 
 // Register adds the actions to a registry that has EC2's.
-func Register(r *registry, alarms *alarm.Actions) {
+func Register(r *registry, alarms *alarm.Actions, metrics metric.Store) {
 	r.Add(autoscaling.Service)
 	a := &API{registry: r}
 	a.registerGroups(r)
@@ -40,6 +41,8 @@ func Register(r *registry, alarms *alarm.Actions) {
 	registerHooks(r)
 	registerPolicies(r, alarms)
 	registerSchedules(r)
+	registerNotifications(r)
+	wire.Handle(r, reads("GetPredictiveScalingForecast", groupResource), Forecaster{metrics}.describe)
 	a.registerPools(r)
 	r.ResourcesOf(autoscaling.Service.Name, a.resources)
 }

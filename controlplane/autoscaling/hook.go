@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/eventbus"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -55,14 +56,14 @@ func setHook(g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) 
 	transition, result := or(in.LifecycleTransition, transitions[was.Launching]), or(in.DefaultResult, results[was.Continue])
 	h := model.LifecycleHook{
 		Name: *in.LifecycleHookName, Metadata: or(in.NotificationMetadata, was.Metadata), Timeout: or(in.HeartbeatTimeout, cmp.Or(was.Timeout, 3600)),
-		Launching: transition == launching, Continue: result == proceed,
+		Launching: transition == launching, Continue: result == proceed, Topic: or(in.NotificationTargetARN, was.Topic), Role: or(in.RoleARN, was.Role),
 	}
 	g.Hooks = append(without(g.Hooks, func(o model.LifecycleHook) bool { return o.Name == h.Name }), h)
 	switch {
 	case was.Name == "" && in.LifecycleTransition == nil:
 		return invalid("A new lifecycle hook needs a LifecycleTransition.")
-	case val(in.NotificationTargetARN)+val(in.RoleARN) != "":
-		return invalid("Notification targets are not supported. Make an EventBridge rule on the source aws.autoscaling.")
+	case h.Topic != "" && !eventbus.IsTopicOf(g.Owned, h.Topic), len(h.Role) > 2048:
+		return invalid("The notification target must be a topic of this account and region.")
 	case h.Timeout < 30 || h.Timeout > 7200 || len(h.Metadata) > 4000:
 		return invalid("The heartbeat timeout must be from 30 to 7200 seconds, and the metadata at most 4000 bytes.")
 	case len(g.Hooks) > maxHooks:
@@ -116,7 +117,7 @@ func describeHooks(c *action.Call, in *autoscaling.DescribeLifecycleHooksType) (
 	for _, h := range g.Hooks {
 		if wanted(in.LifecycleHookNames, h.Name) {
 			out.LifecycleHooks = append(out.LifecycleHooks, &autoscaling.LifecycleHook{
-				AutoScalingGroupName: &g.Name, LifecycleHookName: &h.Name, LifecycleTransition: new(transitions[h.Launching]), NotificationMetadata: str(h.Metadata),
+				AutoScalingGroupName: &g.Name, LifecycleHookName: &h.Name, LifecycleTransition: new(transitions[h.Launching]), NotificationMetadata: str(h.Metadata), NotificationTargetARN: str(h.Topic), RoleARN: str(h.Role),
 				HeartbeatTimeout: &h.Timeout, GlobalTimeout: new(longest(h)), DefaultResult: new(results[h.Continue]),
 			})
 		}
@@ -133,6 +134,11 @@ func hold(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance) error {
 		detail := map[string]string{"LifecycleActionToken": w.Token, "LifecycleHookName": h.Name, "LifecycleTransition": transitions[h.Launching], "NotificationMetadata": h.Metadata}
 		if err := announce(tx, g, m, kind, detail); err != nil {
 			return err
+		}
+		if h.Topic != "" {
+			if err := publish(tx, g, h.Topic, "lifecycle action", detail); err != nil {
+				return err
+			}
 		}
 	}
 	return store.ScalingInstances.Put(tx, m)

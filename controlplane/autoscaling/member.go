@@ -159,6 +159,11 @@ func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kin
 			detail["Destination"] = model.PlacePool
 		}
 	}
+	if event := map[string]string{"EC2 Instance Launch Successful": launchedEvent, "EC2 Instance Terminate Successful": terminatedEvent}[kind]; event != "" {
+		if err := notify(tx, g, event, store.ScalingActivities.Get(tx, m.Activity)); err != nil {
+			return err
+		}
+	}
 	return eventbus.Keep(tx, eventbus.New(g.Owned, tx.Now(), "aws.autoscaling", kind, []string{groupARN(g)}, detail))
 }
 

@@ -26,7 +26,7 @@ var adjustments = []string{"ChangeInCapacity", "ExactCapacity", "PercentChangeIn
 
 func registerPolicies(r *registry, alarms *alarm.Actions) {
 	put := writes("PutScalingPolicy", groupResource)
-	put.Partial = "no predictive scaling"
+	put.Partial = "predictive scaling has predefined load metrics alone"
 	wire.Handle(r, put, putPolicy)
 	wire.Handle(r, writes("DeletePolicy", groupResource), deletePolicy)
 	wire.Handle(r, reads("DescribePolicies", groupResource), describePolicies)
@@ -72,7 +72,7 @@ func putPolicy(c *action.Call, in *autoscaling.PutScalingPolicyType) (*autoscali
 			Least: val(cmp.Or(in.MinAdjustmentMagnitude, in.MinAdjustmentStep)), Cooldown: or(in.Cooldown, -1), Warmup: or(in.EstimatedInstanceWarmup, -1), Needs: g.Max,
 		}
 		p.Request, err = keep(in)
-		if err := cmp.Or(err, checkName(p.Name), allOf([]string{model.PolicySimple, model.PolicyStep, model.PolicyTracking}, p.Type)); err != nil {
+		if err := cmp.Or(err, checkName(p.Name), allOf([]string{model.PolicySimple, model.PolicyStep, model.PolicyTracking, model.PolicyPredictive}, p.Type)); err != nil {
 			return err
 		}
 		if n := slices.IndexFunc(g.Policies, func(o model.ScalingPolicy) bool { return o.Name == p.Name }); n >= 0 {
@@ -83,9 +83,13 @@ func putPolicy(c *action.Call, in *autoscaling.PutScalingPolicyType) (*autoscali
 		} else if len(g.Policies) >= maxPolicies {
 			return apierr.New("LimitExceeded", "A group may have at most %d scaling policies.", maxPolicies)
 		}
-		if p.Type == model.PolicyTracking {
+		switch p.Type {
+		case model.PolicyTracking:
 			err = track(c, g, &p, in.TargetTrackingConfiguration)
-		} else {
+		case model.PolicyPredictive:
+			p.Needs = 0
+			_, err = predictionOf(g, in.PredictiveScalingConfiguration)
+		default:
 			err = cmp.Or(allOf(adjustments, p.Adjustment), readSteps(&p, in))
 		}
 		g.Policies = append(without(g.Policies, func(o model.ScalingPolicy) bool { return o.ID == p.ID }), p)
@@ -162,6 +166,8 @@ func describePolicies(c *action.Call, in *autoscaling.DescribePoliciesType) (*au
 				x.MetricAggregationType = cmp.Or(x.MetricAggregationType, new("Average"))
 			} else if p.Type == model.PolicyTracking {
 				x.TargetTrackingConfiguration.DisableScaleIn = new(p.Low == "")
+			} else if x := x.PredictiveScalingConfiguration; x != nil {
+				x.Mode, x.MaxCapacityBreachBehavior = cmp.Or(x.Mode, new("ForecastOnly")), cmp.Or(x.MaxCapacityBreachBehavior, new("HonorMaxCapacity"))
 			}
 			all = append(all, x)
 		}
@@ -179,7 +185,7 @@ func executePolicy(c *action.Call, in *autoscaling.ExecutePolicyType) (*autoscal
 	switch {
 	case err != nil:
 		return nil, err
-	case p.Off || p.Type == model.PolicyTracking:
+	case p.Off || p.Type == model.PolicyTracking || p.Type == model.PolicyPredictive:
 		return nil, invalid("Only simple and step policies that are enabled can be executed.")
 	case p.Type == model.PolicyStep && (in.MetricValue == nil || in.BreachThreshold == nil):
 		return nil, invalid("A step policy needs MetricValue and BreachThreshold.")
@@ -197,6 +203,8 @@ func onAlarm(_ context.Context, tx *store.Tx, h alarm.Happened) error {
 		return err
 	case p.Off || !g.Does("AlarmNotification"):
 		return errors.New("the policy is disabled, or AlarmNotification is suspended")
+	case p.Type == model.PolicyPredictive:
+		return errors.New("a predictive policy follows its forecast, not alarms")
 	case p.Type == model.PolicySimple && rules.Cooling(g, tx.Now()):
 		return inCooldown(g)
 	case p.Type == model.PolicyTracking && h.Value == nil:
@@ -215,8 +223,13 @@ func onAlarm(_ context.Context, tx *store.Tx, h alarm.Happened) error {
 	return scale(tx, g, p, want, fmt.Sprintf("a monitor alarm %s in state %s triggered", h.Alarm.Name, h.Alarm.State))
 }
 
-// scale sets the desired capacity for a policy.
+// scale sets the desired capacity for a policy. None scales in below what a forecast needs.
 func scale(tx *store.Tx, g *model.ScalingGroup, p *model.ScalingPolicy, to int64, who string) error {
+	for _, o := range g.Policies {
+		if o.Type == model.PolicyPredictive {
+			to = max(to, min(o.Needs, g.Desired))
+		}
+	}
 	if to == g.Desired {
 		return nil
 	}

@@ -278,7 +278,7 @@ func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	a := begin(tx, g, &model.ScalingInstance{Zone: f.zone}, "Launching a new EC2 instance.  Status Reason: "+why, fmt.Sprintf("%s At %s an instance was started in response to a difference between desired and actual capacity.", g.Cause, tx.Now().UTC().Format(time.RFC3339)))
 	a.Ended = a.Began
 	a.Failure = fmt.Sprintf("%s Launching EC2 instance failed. The zone %s is tried again at %s.", why, f.zone, rules.Failing(&next, f.zone).Until.UTC().Format(time.RFC3339))
-	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a))
+	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a), notify(tx, g, launchFailed, a))
 }
 
 // observe returns an instance of a group with what EC2 and load balancers know about it.

@@ -2,6 +2,7 @@ package autoscaling
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,6 +25,8 @@ const maxSchedules = 125
 func registerSchedules(r *registry) {
 	wire.Handle(r, writes("PutScheduledUpdateGroupAction", groupResource), putSchedule)
 	wire.Handle(r, writes("DeleteScheduledAction", groupResource), deleteSchedule)
+	wire.Handle(r, writes("BatchPutScheduledUpdateGroupAction", groupResource), putSchedules)
+	wire.Handle(r, writes("BatchDeleteScheduledAction", groupResource), deleteSchedules)
 	wire.Handle(r, reads("DescribeScheduledActions", groupResource), describeSchedules)
 }
 
@@ -108,6 +111,47 @@ func deleteSchedule(c *action.Call, in *autoscaling.DeleteScheduledActionType) (
 		g.Schedules = slices.Concat(g.Schedules[:n], g.Schedules[n+1:])
 		return nil
 	})
+}
+
+// batch does up to 50 things to a group's schedule, each of which may be refused alone.
+func batch(c *action.Call, group *string, n int, do func(k int) (name *string, err error)) ([]*autoscaling.FailedScheduledUpdateGroupActionRequest, error) {
+	if _, err := groupNamed(c, *group); err != nil {
+		return nil, err
+	}
+	if n > 50 {
+		return nil, invalid("A batch has 50 scheduled actions at most.")
+	}
+	refused := []*autoscaling.FailedScheduledUpdateGroupActionRequest{}
+	for k := range n {
+		name, err := do(k)
+		if e, ok := errors.AsType[*apierr.Error](err); ok {
+			refused = append(refused, &autoscaling.FailedScheduledUpdateGroupActionRequest{ScheduledActionName: name, ErrorCode: &e.Code, ErrorMessage: &e.Message})
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return refused, nil
+}
+
+func putSchedules(c *action.Call, in *autoscaling.BatchPutScheduledUpdateGroupActionType) (*autoscaling.BatchPutScheduledUpdateGroupActionAnswer, error) {
+	refused, err := batch(c, in.AutoScalingGroupName, len(in.ScheduledUpdateGroupActions), func(k int) (*string, error) {
+		s := in.ScheduledUpdateGroupActions[k]
+		_, err := putSchedule(c, &autoscaling.PutScheduledUpdateGroupActionType{
+			AutoScalingGroupName: in.AutoScalingGroupName, ScheduledActionName: s.ScheduledActionName, StartTime: s.StartTime, EndTime: s.EndTime, Recurrence: s.Recurrence,
+			TimeZone: s.TimeZone, MinSize: s.MinSize, MaxSize: s.MaxSize, DesiredCapacity: s.DesiredCapacity,
+		})
+		return s.ScheduledActionName, err
+	})
+	return &autoscaling.BatchPutScheduledUpdateGroupActionAnswer{FailedScheduledUpdateGroupActions: refused}, err
+}
+
+func deleteSchedules(c *action.Call, in *autoscaling.BatchDeleteScheduledActionType) (*autoscaling.BatchDeleteScheduledActionAnswer, error) {
+	refused, err := batch(c, in.AutoScalingGroupName, len(in.ScheduledActionNames), func(k int) (*string, error) {
+		name := &in.ScheduledActionNames[k]
+		_, err := deleteSchedule(c, &autoscaling.DeleteScheduledActionType{AutoScalingGroupName: in.AutoScalingGroupName, ScheduledActionName: name})
+		return name, err
+	})
+	return &autoscaling.BatchDeleteScheduledActionAnswer{FailedScheduledActions: refused}, err
 }
 
 func describeSchedules(c *action.Call, in *autoscaling.DescribeScheduledActionsType) (*autoscaling.ScheduledActionsType, error) {

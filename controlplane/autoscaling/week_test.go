@@ -11,6 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/autoscaling"
+
 	"github.com/micacloud/mica/controlplane/alarm"
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
@@ -85,6 +87,61 @@ func (s *scenario) week() {
 		s.t.Errorf("it flaps: %d instances were launched where %d would do", len(s.made), needed)
 	}
 	s.t.Logf("%d instances were launched", len(s.made))
+}
+
+// days is the load of a group by the ten seconds, as hosts report it: nights need 2 instances at 50%, office hours 8.
+type days struct {
+	metric.Store
+	since time.Time
+}
+
+func officeHours(at time.Time) bool { return at.UTC().Hour() >= 9 && at.UTC().Hour() < 17 }
+
+func (d days) Read(_ context.Context, _ model.Owned, _ model.Metric, from, to time.Time) ([]metric.Series, error) {
+	var out metric.Series
+	for at := from; at.Before(to) && !at.Before(d.since); at = at.Add(10 * time.Second) {
+		out.Samples = append(out.Samples, metric.One(at, map[bool]float64{false: 90, true: 390}[officeHours(at)]))
+	}
+	return []metric.Series{out}, nil
+}
+
+// TestAWeekWithAForecast: the load jumps every morning. From the second day on, the instances are there before it, and target tracking takes them away after it.
+func TestAWeekWithAForecast(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, cpu := newScenario(t), new(samples)
+		forecasts, alarms := autoscaling.Forecaster{Metrics: days{since: time.Now()}}, alarm.Evaluator{Metrics: cpu, Actions: s.alarms}
+		const spec = " PredictiveScalingConfiguration.MetricSpecifications[1]."
+		s.play("group 2 12")
+		s.play("PutScalingPolicy PolicyName=now PolicyType=TargetTrackingScaling TargetTrackingConfiguration.TargetValue=50 TargetTrackingConfiguration.PredefinedMetricSpecification.PredefinedMetricType=ASGAverageCPUUtilization")
+		s.play("PutScalingPolicy PolicyName=ahead PolicyType=PredictiveScaling PredictiveScalingConfiguration.Mode=ForecastAndScale PredictiveScalingConfiguration.SchedulingBufferTime=1800" +
+			spec + "TargetValue=50" + spec + "PredefinedMetricPairSpecification.PredefinedMetricType=ASGCPUUtilization")
+		time.Sleep(10 * time.Second)
+		group, due := slices.Collect(forecasts.Keys(s.db.Stale()))[0], time.Now()
+		for minute := range 7 * 1440 {
+			version := s.db.Stale().Version()
+			if !time.Now().Before(due) {
+				next, err := forecasts.Do(t.Context(), s.db, group, time.Now())
+				if due = time.Now().Add(next); err != nil || next <= 0 {
+					t.Fatal(next, err)
+				}
+			}
+			for id := range alarms.Keys(s.db.Stale()) {
+				if _, err := alarms.Do(t.Context(), s.db, id, time.Now()); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if s.db.Stale().Version() != version {
+				s.settle()
+			}
+			n, now := s.counts()["InService"], time.Now()
+			switch ahead := officeHours(now) || officeHours(now.Add(29*time.Minute)); {
+			case minute == 9*60 && n != 2, minute > 1440 && ahead && n != 8, now.UTC().Hour() == 23 && n > 3:
+				t.Fatalf("day %d, %s: %d instances", minute/1440, now.UTC().Format(time.TimeOnly), n)
+			}
+			*cpu = append(*cpu, metric.One(now, map[bool]float64{false: 90, true: 390}[officeHours(now)]/float64(n)))
+			s.pass(time.Minute)
+		}
+	})
 }
 
 // TestAThousandGroups of ten accounts grow and shrink at the same minute, by their schedules.

@@ -29,7 +29,7 @@ func Register(r *wire.Registry[*action.Call], deps Deps) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "cloudtrail", Name: name, Mutates: mutates, Resource: "trail", Partial: partial}
 	}
-	const plain = "no SNS, CloudWatch Logs, KMS, digests nor organizations"
+	const plain = "no SNS, KMS, digests nor organizations"
 	wire.Handle(r, wire.Spec{Service: "cloudtrail", Name: "LookupEvents", Resource: "event"}, a.lookupEvents)
 	wire.Handle(r, spec("CreateTrail", true, plain), a.createTrail)
 	wire.Handle(r, spec("UpdateTrail", true, plain), a.updateTrail)

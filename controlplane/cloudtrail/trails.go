@@ -1,6 +1,7 @@
 package cloudtrail
 
 import (
+	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -52,7 +53,7 @@ func place(t *model.Trail, bucket, prefix *string) error {
 }
 
 func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*cloudtrail.CreateTrailResponse, error) {
-	if err := refuse(val(in.SnsTopicName), val(in.CloudWatchLogsLogGroupArn)+val(in.CloudWatchLogsRoleArn), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
 		return nil, err
 	}
 	if len(*in.Name) < 3 || len(*in.Name) > 128 || !nameForm.MatchString(*in.Name) {
@@ -68,7 +69,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 		ID: trailID(c, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, MultiRegion: val(in.IsMultiRegionTrail),
 		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(), Tags: model.Tags{},
 	}
-	if err := place(t, in.S3BucketName, in.S3KeyPrefix); err != nil {
+	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
 	if err := addTo(t.Tags, in.TagsList); err != nil {
@@ -78,16 +79,32 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	return &cloudtrail.CreateTrailResponse{
 		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
 		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
+		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
 	}, store.Trails.Put(c.Tx, t)
 }
 
+// logTo sets the log group that gets a trail's records too; an empty ARN is none.
+func logTo(c *action.Call, t *model.Trail, group, role *string) error {
+	if group == nil {
+		return nil
+	}
+	t.LogGroup, t.LogRole = *group, val(role)
+	switch {
+	case *group == "":
+		t.LogRole = ""
+	case !c.Knows(5):
+		return store.ErrUpgrading
+	case len(t.LogRole) > 2048 || !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, t.LogGroupName())):
+		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group of this account and region.", clip(*group))
+	}
+	return nil
+}
+
 // refuse names what a trail cannot do here.
-func refuse(topic, logs, key string, digests, organization bool) error {
+func refuse(topic, key string, digests, organization bool) error {
 	switch {
 	case topic != "":
 		return unsupported("SNS topics")
-	case logs != "":
-		return unsupported("CloudWatch Logs")
 	case key != "":
 		return unsupported("KMS keys of trails")
 	case digests:
@@ -99,14 +116,14 @@ func refuse(topic, logs, key string, digests, organization bool) error {
 }
 
 func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*cloudtrail.UpdateTrailResponse, error) {
-	if err := refuse(val(in.SnsTopicName), val(in.CloudWatchLogsLogGroupArn)+val(in.CloudWatchLogsRoleArn), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
 		return nil, err
 	}
 	next, err := changed(c, *in.Name)
 	if err != nil {
 		return nil, err
 	}
-	if err := place(next, in.S3BucketName, in.S3KeyPrefix); err != nil {
+	if err := cmp.Or(place(next, in.S3BucketName, in.S3KeyPrefix), logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
 	if in.IncludeGlobalServiceEvents != nil {
@@ -119,6 +136,7 @@ func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*c
 	return &cloudtrail.UpdateTrailResponse{
 		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
 		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
+		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
 	}, store.Trails.Put(c.Tx, next)
 }
 
@@ -150,6 +168,9 @@ func toTrail(t *model.Trail) *cloudtrail.Trail {
 	out := &cloudtrail.Trail{
 		Name: &t.Name, S3BucketName: &t.Bucket, IncludeGlobalServiceEvents: &t.Global, IsMultiRegionTrail: &t.MultiRegion, HomeRegion: &t.Region, TrailARN: new(arn(t.Account, t.Region, t.Name)),
 		LogFileValidationEnabled: new(false), HasCustomEventSelectors: new(len(t.Selectors) > 0), HasInsightSelectors: new(false), IsOrganizationTrail: new(false),
+	}
+	if t.LogGroup != "" {
+		out.CloudWatchLogsLogGroupArn, out.CloudWatchLogsRoleArn = &t.LogGroup, &t.LogRole
 	}
 	if t.Prefix != "" {
 		out.S3KeyPrefix = &t.Prefix

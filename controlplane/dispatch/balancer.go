@@ -39,7 +39,10 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 const vxlanPort = 4789
 
 func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
-	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN}
+	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge}
+	if s := store.TrustStores.Get(a.r, l.Mutual.TrustStore); s != nil {
+		out.ClientAuthorities = []byte(strings.Join(s.Certificates, ""))
+	}
 	if p := balancing.TLSPolicies[l.Policy]; p != nil {
 		out.TlsVersions, out.Ciphers = p.Protocols, p.Ciphers
 	}

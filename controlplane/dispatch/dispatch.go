@@ -53,6 +53,8 @@ type Server struct {
 	Keys *seal.Keyring
 	// Metrics keeps what hosts measure. Nil: nothing does.
 	Metrics metric.Store
+	// Lines adds to a stream of a log group. Nil: what hosts send for those is dropped.
+	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 
 	// Visitors takes guests' connections to the API, and Authorities says whom its clients are to
 	// trust (PEM). Nil: guests have no way there.

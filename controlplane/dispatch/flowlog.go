@@ -25,6 +25,11 @@ func (a *assigner) flowLog(id string) *agentpb.Item {
 	}
 	return &agentpb.Item{Key: "flowlog/" + f.ID, Value: &agentpb.Item_FlowLog{FlowLog: &agentpb.FlowLog{
 		Id: f.ID, Resource: f.Resource, Folder: f.Destination, Traffic: f.Traffic, Format: f.Format, IntervalS: int32(f.Interval),
-		Header: f.DestinationType == "s3", // as files in buckets have it; log groups have lines alone
+		Header:  f.DestinationType == "s3", // as files in buckets have it; log groups have lines alone
+		ToGroup: a.hasLogGroup(f.Owned, f.LogGroup),
 	}}}
+}
+
+func (a *assigner) hasLogGroup(owner model.Owned, name string) bool {
+	return store.LogGroups.Has(a.r, "name", store.Key(owner.Account, owner.Region, name))
 }

@@ -32,6 +32,12 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		if age := time.Since(at); age > metric.MaxAge || age < -metric.MaxAhead {
 			continue
 		}
+		if len(m.Lines) > 0 {
+			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // they are not sent again: those before them would come twice
+				s.Log.Warn("lines for a log group are lost", "host_id", in.HostId, "of", m.Of, "err", err)
+			}
+			continue
+		}
 		owner, metrics := measured(v, in.HostId, m)
 		for name, value := range m.Values {
 			if math.IsNaN(value) || math.IsInf(value, 0) || strings.ContainsFunc(name, unicode.IsControl) {
@@ -44,6 +50,29 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 		}
 	}
 	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
+}
+
+// keepLines writes what a host has of a guest's console or flows, if the state has that guest on that host.
+func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
+	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
+	if m.FlowLog != "" {
+		f, n := store.FlowLogs.Get(v, m.FlowLog), store.Interfaces.Get(v, m.Of)
+		if f == nil || n == nil || f.Owned != n.Owned {
+			return nil
+		}
+		i, group, stream = store.Instances.Get(v, n.Instance), f.LogGroup, n.ID+"-"+strings.ToLower(f.Traffic)
+	}
+	if i == nil || s.Lines == nil {
+		return nil
+	}
+	if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
+		return nil
+	}
+	lines := make([]model.LogEvent, len(m.Lines))
+	for n, text := range m.Lines {
+		lines[n] = model.LogEvent{At: m.AtUnixMilli, Message: text}
+	}
+	return s.Lines(ctx, s.DB, i.Owned, group, stream, lines)
 }
 
 // measured returns the namespaces and dimensions that a measurement counts for: none if the state does not have the thing on that host.

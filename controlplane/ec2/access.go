@@ -24,6 +24,7 @@ var access = map[string]string{
 	"RunInstances":         "+instance", // and all that launchAccess finds
 	"RequestSpotInstances": "+spot-instances-request", "CancelSpotInstanceRequests": "spot-instances-request",
 	"CreateFleet": "+fleet", "ModifyFleet": "fleet", "DeleteFleets": "fleet", "DescribeFleetInstances": "fleet",
+	"RequestSpotFleet": "+spot-fleet-request", "ModifySpotFleetRequest": "spot-fleet-request", "CancelSpotFleetRequests": "spot-fleet-request", "DescribeSpotFleetInstances": "spot-fleet-request",
 
 	"StartInstances": "instance", "StopInstances": "instance", "RebootInstances": "instance", "TerminateInstances": "instance", "GetConsoleOutput": "instance", "GetConsoleScreenshot": "instance",
 	"GetPasswordData": "instance", "MonitorInstances": "instance", "UnmonitorInstances": "instance", "SendDiagnosticInterrupt": "instance",
@@ -150,9 +151,13 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 	case *gen.RequestSpotInstancesRequest:
 		a.laterAccess(r, "ec2:RequestSpotInstances", spotLaunch(in))
 	case *gen.CreateFleetRequest:
-		a.fleetAccess(r, in.LaunchTemplateConfigs)
+		a.fleetAccess(r, fleetOptions(in.LaunchTemplateConfigs))
 	case *gen.ModifyFleetRequest:
-		a.fleetAccess(r, in.LaunchTemplateConfigs)
+		a.fleetAccess(r, fleetOptions(in.LaunchTemplateConfigs))
+	case *gen.RequestSpotFleetRequest:
+		a.fleetAccess(r, spotFleetOptions(in.SpotFleetRequestConfig))
+	case *gen.ModifySpotFleetRequestRequest:
+		a.fleetAccess(r, spotFleetOptions(&gen.SpotFleetRequestConfigData{LaunchTemplateConfigs: in.LaunchTemplateConfigs}))
 	case *gen.AssociateIamInstanceProfileRequest:
 		r.newProfile(in.IamInstanceProfile)
 	case *gen.ReplaceIamInstanceProfileAssociationRequest:

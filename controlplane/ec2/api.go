@@ -88,6 +88,7 @@ func Register(r *wire.Registry[*action.Call], deps Deps) {
 	a.registerLaunch(r)
 	a.registerSpot(r)
 	a.registerFleets(r)
+	a.registerSpotFleets(r)
 	a.registerUefiData(r)
 	a.registerLaunchTemplates(r)
 	a.registerInstances(r)

@@ -18,7 +18,8 @@ import (
 // An account may have maxFleets, each with maxOverrides and maxFleetSize instances.
 const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
 
-const fleetTag = "aws:ec2:fleet-id"
+// fleetTags name the fleet of an instance, by whether that is a Spot fleet.
+var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
 
 var fleets = resource[model.Fleet, *model.Fleet]{
 	name: "fleet", kind: fleetKind, table: store.Fleets,
@@ -39,7 +40,7 @@ func requestOf(f *model.Fleet) *gen.CreateFleetRequest {
 
 // setFleet checks a fleet's request, fills in its defaults, and keeps it.
 func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) (err error) {
-	spot, onDemand, size, options := val(in.SpotOptions), val(in.OnDemandOptions), val(in.TargetCapacitySpecification), fleetOptions(in.LaunchTemplateConfigs)
+	spot, onDemand, size, options := val(in.SpotOptions), val(in.OnDemandOptions), val(in.TargetCapacitySpecification), optionsOf(f, in)
 	switch {
 	case len(options) == 0 || len(options) > maxOverrides:
 		return apierr.New("InvalidParameterValue", "A fleet has 1 to %d launch templates and overrides.", maxOverrides)
@@ -207,17 +208,22 @@ func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesReques
 	if err != nil {
 		return nil, err
 	}
+	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, selection{nil, in.Filters, in.MaxResults, in.NextToken})
+	return &gen.DescribeFleetInstancesResult{FleetId: &f.ID, NextToken: next, ActiveInstances: rows}, err
+}
+
+func activeInstances(c *action.Call, name string, f *model.Fleet, which selection) ([]*gen.ActiveInstance, *string, error) {
 	type member = model.FleetMember
 	members := slices.SortedFunc(slices.Values(living(c, f)), func(a, b member) int { return cmp.Compare(a.Instance, b.Instance) })
 	rows, next, err := (&listing[member]{
-		action: "DescribeFleetInstances", rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, id: func(m member) string { return m.Instance }, limits: wire.PageLimits{Min: 1, Max: 1000},
+		action: name, rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, id: func(m member) string { return m.Instance }, limits: wire.PageLimits{Min: 1, Max: 1000},
 		filters: wire.FilterTable[member]{Fields: map[string]func(member) []string{"instance-type": func(m member) []string { return stringValue(m.Type) }}},
-	}).page(c, selection{nil, in.Filters, in.MaxResults, in.NextToken})
-	return &gen.DescribeFleetInstancesResult{FleetId: &f.ID, NextToken: next, ActiveInstances: described(rows, func(m member) *gen.ActiveInstance {
+	}).page(c, which)
+	return described(rows, func(m member) *gen.ActiveInstance {
 		out := &gen.ActiveInstance{InstanceId: &m.Instance, InstanceType: &m.Type}
 		if m.Spot {
 			out.SpotInstanceRequestId = &store.Instances.Get(c, m.Instance).Spot.Request
 		}
 		return out
-	})}, err
+	}), next, err
 }

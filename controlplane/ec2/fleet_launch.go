@@ -23,6 +23,7 @@ var markets = map[bool]string{true: "spot", false: "on-demand"}
 // fleetOption is one sort of instance that a fleet may launch.
 type fleetOption struct {
 	template gen.FleetLaunchTemplateSpecificationRequest
+	inline   *gen.RunInstancesRequest // instead of a template, in a Spot fleet
 	gen.FleetLaunchTemplateOverridesRequest
 }
 
@@ -38,17 +39,28 @@ func fleetOptions(configs []*gen.FleetLaunchTemplateConfigRequest) (out []fleetO
 			out = append(out, fleetOption{template: val(c.LaunchTemplateSpecification)})
 		}
 		for _, o := range c.Overrides {
-			out = append(out, fleetOption{val(c.LaunchTemplateSpecification), val(o)})
+			out = append(out, fleetOption{val(c.LaunchTemplateSpecification), nil, val(o)})
 		}
 	}
 	return out
 }
 
+// optionsOf returns a fleet's. Its members name them by their numbers.
+func optionsOf(f *model.Fleet, in *gen.CreateFleetRequest) []fleetOption {
+	if isSpotFleet(f.ID) {
+		return spotFleetOptions(unpacked[gen.SpotFleetRequestConfigData](f.Config))
+	}
+	return fleetOptions(in.LaunchTemplateConfigs)
+}
+
 // fleetLaunch resolves the launch of one instance. The fleet chooses the market, whatever the template says.
 func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, error) {
-	in, err := a.withTemplate(c, &gen.RunInstancesRequest{
-		LaunchTemplate: alike[gen.LaunchTemplateSpecification](o.template), MinCount: new(int64(1)), MaxCount: new(int64(1)), InstanceType: o.InstanceType, ImageId: o.ImageId, Placement: o.Placement,
-	})
+	in := &gen.RunInstancesRequest{LaunchTemplate: alike[gen.LaunchTemplateSpecification](o.template), InstanceType: o.InstanceType, ImageId: o.ImageId, Placement: o.Placement}
+	if o.inline != nil {
+		in = alike[gen.RunInstancesRequest](o.inline) // a copy, which is changed below
+	}
+	in.MinCount, in.MaxCount = new(int64(1)), new(int64(1))
+	in, err := a.withTemplate(c, in)
 	if err != nil {
 		return nil, err
 	}
@@ -70,8 +82,7 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 }
 
 // fleetAccess adds what a fleet's launches will be about.
-func (a *API) fleetAccess(r *accessOf, configs []*gen.FleetLaunchTemplateConfigRequest) {
-	options := fleetOptions(configs)
+func (a *API) fleetAccess(r *accessOf, options []fleetOption) {
 	for _, o := range options[:min(len(options), maxOverrides)] {
 		if l, err := a.fleetLaunch(r.Call, o, false); err == nil { // else the action says so
 			a.laterAccess(r, "ec2:RunInstances", l.in)
@@ -113,7 +124,7 @@ func living(r store.Reader, f *model.Fleet) []model.FleetMember {
 
 // fillFleet launches what a fleet lacks, each time by its best option that has not been refused. It returns the refusals.
 func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) ([]*gen.CreateFleetError, error) {
-	refusals, options := []*gen.CreateFleetError{}, fleetOptions(in.LaunchTemplateConfigs)
+	refusals, options := []*gen.CreateFleetError{}, optionsOf(f, in)
 	tags, _ := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
 	f.Failure = model.Reason{}
 	for _, spot := range []bool{false, true} {
@@ -144,7 +155,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 				l.tags[kind] = l.tags[kind].Clone()
 				maps.Copy(l.tags[kind], tags[kind])
 			}
-			l.tags["instance"][fleetTag] = f.ID
+			l.tags["instance"][fleetTags[isSpotFleet(f.ID)]] = f.ID
 			if _, err := a.launchAt(new(*c), l, place); err != nil { // what the call has made is the fleet
 				return nil, err
 			}
@@ -181,7 +192,7 @@ func (a *API) tendFleet(c *action.Call, f *model.Fleet) (again time.Duration, er
 	}
 	switch over := !f.Deleted.IsZero() || *in.Type == "instant"; {
 	case over && len(living(c, f)) == 0 && c.Now().Sub(cmp.Or(f.Deleted, f.Created)) > endedShown:
-		return 0, store.Fleets.Delete(c.Tx, f.ID)
+		return 0, fleetTable(f.ID).Delete(c.Tx, f.ID)
 	case over:
 		for _, m := range living(c, f) {
 			if f.Ends {
@@ -201,7 +212,7 @@ func (a *API) tendFleet(c *action.Call, f *model.Fleet) (again time.Duration, er
 	if err != nil || slices.Equal(f.Members, was.Members) && f.Failure.Code == was.Failure.Code && f.Deleted.Equal(was.Deleted) {
 		return again, err
 	}
-	return again, store.Fleets.Put(c.Tx, f)
+	return again, fleetTable(f.ID).Put(c.Tx, f)
 }
 
 // trimFleet drops instances that have ended, and ends those that are too many or unhealthy. One that did not last a

@@ -45,6 +45,7 @@ var (
 	egressOnlyKind         = idKind{ids.EgressOnly, "InvalidEgressOnlyInternetGatewayId.Malformed", "InvalidEgressOnlyInternetGatewayId.NotFound", "egress only internet gateway ID", false}
 	natKind                = idKind{ids.NATGateway, "NatGatewayMalformed", "NatGatewayNotFound", "NAT gateway", false}
 	spotRequestKind        = idKind{ids.SpotRequest, "InvalidSpotInstanceRequestID.Malformed", "InvalidSpotInstanceRequestID.NotFound", "spot instance request ID", true}
+	spotFleetKind          = idKind{ids.SpotFleet, "InvalidSpotFleetRequestId.Malformed", "InvalidSpotFleetRequestId.NotFound", "Spot fleet request ID", false}
 	fleetKind              = idKind{ids.Fleet, "InvalidFleetId.Malformed", "InvalidFleetId.NotFound", "fleet ID", false}
 	connectEndpointKind    = idKind{ids.ConnectEndpoint, "InvalidInstanceConnectEndpointId.Malformed", "InvalidInstanceConnectEndpointId.NotFound", "instance connect endpoint ID", false}
 	cidrReservationKind    = idKind{ids.CIDRReservation, "InvalidSubnetCidrReservationID.Malformed", "InvalidSubnetCidrReservationID.NotFound", "subnet CIDR reservation ID", false}

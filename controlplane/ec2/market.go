@@ -44,6 +44,9 @@ func (m Market) Keys(v store.View) iter.Seq[string] {
 	for f := range store.Fleets.List(v) {
 		keys[f.ID] = true
 	}
+	for f := range store.SpotFleets.List(v) {
+		keys[f.ID] = true
+	}
 	return maps.Keys(keys)
 }
 
@@ -51,6 +54,9 @@ func (m Market) Keys(v store.View) iter.Seq[string] {
 func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
 	_, r, _ := store.SpotRequests.In(w)
 	_, f, _ := store.Fleets.In(w)
+	if f == nil {
+		_, f, _ = store.SpotFleets.In(w)
+	}
 	switch _, i, _ := store.Instances.In(w); {
 	case r != nil:
 		hint(r.ID)
@@ -58,7 +64,7 @@ func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
 	case f != nil:
 		hint(f.ID)
 	case i != nil:
-		for _, key := range []string{i.Spot.Request, i.Tags[fleetTag]} {
+		for _, key := range []string{i.Spot.Request, i.Tags[fleetTags[false]], i.Tags[fleetTags[true]]} {
 			if key != "" {
 				hint(key)
 			}
@@ -75,7 +81,7 @@ func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (a
 		}
 		if r := store.SpotRequests.Get(tx, key); r != nil {
 			again, err = m.api.tendRequest(as(r.Owned), new(*r))
-		} else if f := store.Fleets.Get(tx, key); f != nil {
+		} else if f := fleetTable(key).Get(tx, key); f != nil {
 			again, err = m.api.tendFleet(as(f.Owned), new(*f))
 		} else if store.SpotRequests.Has(tx, "region", key) {
 			again, err = marketEvery, m.api.tendZones(as(model.Owned{Region: key}))
@@ -89,9 +95,9 @@ func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (a
 }
 
 func noteRefusal(tx *store.Tx, key string, e *apierr.Error) error {
-	if f := val(store.Fleets.Get(tx, key)); f.ID != "" && f.Failure.Code != e.Code {
+	if f := val(fleetTable(key).Get(tx, key)); f.ID != "" && f.Failure.Code != e.Code {
 		f.Failure = model.Reason{Code: e.Code, Message: e.Message}
-		return store.Fleets.Put(tx, &f)
+		return fleetTable(key).Put(tx, &f)
 	}
 	if r := val(store.SpotRequests.Get(tx, key)); r.State == model.SpotOpen {
 		code := map[string]string{"SpotMaxPriceTooLow": "price-too-low", "InsufficientInstanceCapacity": "capacity-not-available"}[e.Code]

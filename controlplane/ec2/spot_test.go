@@ -148,3 +148,37 @@ func TestFleet(t *testing.T) {
 		}
 	})
 }
+
+// TestSpotFleet has launch specifications instead of a template.
+func TestSpotFleet(t *testing.T) {
+	inMarket(t, func(c *cloud) {
+		const config, spec = "SpotFleetRequestConfig.", "SpotFleetRequestConfig.LaunchSpecifications.1."
+		params := []string{
+			config + "IamFleetRole", "any", config + "TargetCapacity", "4", config + "ClientToken", "once", spec + "ImageId", c.image, spec + "InstanceType", "t3.micro", spec + "WeightedCapacity", "2",
+			spec + "TagSpecificationSet.1.ResourceType", "instance", spec + "TagSpecificationSet.1.Tag.1.Key", "job", spec + "TagSpecificationSet.1.Tag.1.Value", "render",
+		}
+		id := *ok[gen.RequestSpotFleetResponse](c, "RequestSpotFleet", params...).SpotFleetRequestId
+		if again := *ok[gen.RequestSpotFleetResponse](c, "RequestSpotFleet", params...).SpotFleetRequestId; again != id {
+			c.t.Errorf("one client token made %s and %s", id, again)
+		}
+		want := func(want string) {
+			c.t.Helper()
+			c.trade(time.Minute)
+			f := ok[gen.DescribeSpotFleetRequestsResponse](c, "DescribeSpotFleetRequests").SpotFleetRequestConfigs[0]
+			active := ok[gen.DescribeSpotFleetInstancesResponse](c, "DescribeSpotFleetInstances", "SpotFleetRequestId", id).ActiveInstances
+			tagged := c.ids("Filter.1.Name", "tag:job", "Filter.1.Value.1", "render", "Filter.2.Name", "instance-state-name", "Filter.2.Value.1", "running", "Filter.3.Name", "instance-lifecycle", "Filter.3.Value.1", "spot")
+			if got := fmt.Sprintf("%s: capacity %v, %d instances, %d tagged", *f.SpotFleetRequestState, *f.SpotFleetRequestConfig.FulfilledCapacity, len(active), len(tagged)); got != want {
+				c.t.Fatalf("got %s, want %s", got, want)
+			}
+		}
+		want("active: capacity 4, 2 instances, 2 tagged")
+		if fleets := ok[gen.DescribeFleetsResult](c, "DescribeFleets").Fleets; len(fleets) > 0 {
+			c.t.Errorf("it is listed as an EC2 Fleet too")
+		}
+		ok[gen.ModifySpotFleetRequestResponse](c, "ModifySpotFleetRequest", "SpotFleetRequestId", id, "TargetCapacity", "6")
+		want("active: capacity 6, 3 instances, 3 tagged")
+		ok[gen.CancelSpotFleetRequestsResponse](c, "CancelSpotFleetRequests", "SpotFleetRequestId.1", id, "TerminateInstances", "true")
+		want("cancelled: capacity 0, 0 instances, 0 tagged")
+		c.fails("FleetNotInModifiableState", "", "ModifySpotFleetRequest", "SpotFleetRequestId", id, "TargetCapacity", "1")
+	})
+}

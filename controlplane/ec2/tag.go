@@ -101,7 +101,7 @@ var taggables = []taggable{
 	taggedTasks("import-snapshot-task", importSnapshotTaskKind),
 	launchTemplates.taggable(),
 	taggedTable("natgateway", natKind, store.NATGateways, func(r *model.NATGateway) string { return r.ID }, func(r *model.NATGateway) *model.Tags { return &r.Tags }),
-	spotRequests.taggable(), fleets.taggable(),
+	spotRequests.taggable(), fleets.taggable(), spotFleets.taggable(),
 	taggedTable("instance-connect-endpoint", connectEndpointKind, store.ConnectEndpoints, func(r *model.NATGateway) string { return r.ID }, func(r *model.NATGateway) *model.Tags { return &r.Tags }),
 	taggedTable("subnet-cidr-reservation", cidrReservationKind, store.CIDRReservations, func(r *model.CIDRReservation) string { return r.ID }, func(r *model.CIDRReservation) *model.Tags { return &r.Tags }),
 	taggedTable("vpc-peering-connection", peeringKind, store.Peerings, func(r *model.Peering) string { return r.ID }, func(r *model.Peering) *model.Tags { return &r.Tags }),

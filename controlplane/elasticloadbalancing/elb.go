@@ -17,12 +17,13 @@ import (
 
 const service = "elasticloadbalancing"
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], nodes Nodes) {
+// Register adds the actions to a registry. parameter returns the value of one of the caller's parameters.
+func Register(r *wire.Registry[*action.Call], nodes Nodes, parameter func(c *action.Call, name string) (string, error)) {
 	r.Add(elb.Service)
 	registerBalancers(r, nodes)
 	registerListeners(r)
 	registerCertificates(r)
+	bundles(parameter).register(r)
 	registerRules(r)
 	registerGroups(r)
 	registerTargets(r)

@@ -18,7 +18,7 @@ const maxListeners = 50 // of a load balancer
 
 func registerListeners(r *wire.Registry[*action.Call]) {
 	const listener = "listener"
-	wire.Handle(r, partial(spec("CreateListener", listener, true), "no mutual TLS, no authentication of users"), createListener)
+	wire.Handle(r, partial(spec("CreateListener", listener, true), "no authentication of users"), createListener)
 	wire.Handle(r, spec("DescribeListeners", listener, false), describeListeners)
 	wire.Handle(r, spec("ModifyListener", listener, true), modifyListener)
 	wire.Handle(r, spec("DeleteListener", listener, true), deleteListener)
@@ -75,12 +75,10 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 		return invalid("A listener port must be specified")
 	case !slices.Contains(protocols[b.Type], l.Protocol):
 		return apierr.New("UnsupportedProtocol", "Listener protocol '%s' is not supported: %s load balancers have '%s'", l.Protocol, b.Type, strings.Join(protocols[b.Type], ", "))
-	case in.MutualAuthentication != nil && val(in.MutualAuthentication.Mode) != "off":
-		return invalid("Mutual authentication is not supported")
 	case len(in.AlpnPolicy) > 0 && l.Protocol != "TLS":
 		return invalid("ALPN policies can be specified for TLS listeners only")
 	}
-	if err := shapeTLS(c, l, in); err != nil {
+	if err := cmp.Or(shapeTLS(c, l, in), shapeMutual(c, l, in.MutualAuthentication)); err != nil {
 		return err
 	}
 	for o := range store.Listeners.By(c, "balancer", b.ID) {
@@ -175,7 +173,10 @@ func toListener(l *model.Listener) *elb.Listener {
 	}
 	if len(l.Certificates) > 0 {
 		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
-		out.MutualAuthentication = &elb.MutualAuthenticationAttributes{Mode: new("off")}
+		out.MutualAuthentication = &elb.MutualAuthenticationAttributes{Mode: new(cmp.Or(l.Mutual.Mode, "off"))}
+		if m := out.MutualAuthentication; l.Mutual.TrustStore != "" {
+			m.TrustStoreArn, m.IgnoreClientCertificateExpiry, m.TrustStoreAssociationStatus = &l.Mutual.TrustStore, &l.Mutual.AnyAge, new("active")
+		}
 	}
 	return out
 }

@@ -72,6 +72,12 @@ func taggedBy(c *action.Call, id string) (tagged, error) {
 		}
 		next := *l
 		return tagged{l.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.Listeners.Put(tx, &next) }}, nil
+	case strings.Contains(id, ":truststore/"):
+		s, err := findTrustStore(c, id)
+		if err != nil {
+			return tagged{}, err
+		}
+		return tagged{s.Tags, func(tx *store.Tx, t model.Tags) error { s.Tags = t; return store.TrustStores.Put(tx, s) }}, nil
 	case strings.Contains(id, ":listener-rule/"):
 		r, err := findRule(c, id)
 		if err != nil {
@@ -143,6 +149,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	}
 	var named []string
 	var tags []*elb.Tag
+	out := []wire.Resource{}
 	switch in := in.(type) {
 	case *elb.CreateLoadBalancerInput:
 		kind := "loadbalancer/app/"
@@ -152,6 +159,10 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 		return made(kind+*in.Name+"/*", in.Tags)
 	case *elb.CreateTargetGroupInput:
 		return made("targetgroup/"+*in.Name+"/*", in.Tags)
+	case *elb.CreateTrustStoreInput:
+		return append(made("truststore/"+*in.Name+"/*", in.Tags), bundleAccess(c, in.CaCertificatesBundleS3Key))
+	case *elb.ModifyTrustStoreInput:
+		named, out = []string{*in.TrustStoreArn}, append(out, bundleAccess(c, in.CaCertificatesBundleS3Key))
 	case *elb.CreateListenerInput:
 		named, tags = []string{*in.LoadBalancerArn}, in.Tags
 	case *elb.CreateRuleInput:
@@ -170,7 +181,6 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 		}
 		named = []string{mainARN(in)}
 	}
-	out := []wire.Resource{}
 	for _, id := range named {
 		r := wire.Resource{ARN: id, Keys: requested(tags)}
 		if x, err := taggedBy(c, id); err == nil {
@@ -223,6 +233,8 @@ func mainARN(in wire.Input) string {
 		return *in.ListenerArn
 	case *elb.RemoveListenerCertificatesInput:
 		return *in.ListenerArn
+	case *elb.DeleteTrustStoreInput:
+		return *in.TrustStoreArn
 	case *elb.ModifyRuleInput:
 		return *in.RuleArn
 	case *elb.DeleteRuleInput:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"strings"
 	"sync"
 	"time"
 
@@ -191,6 +192,17 @@ func send(tx *store.Tx, r *model.EventRule, e *model.Event) error {
 		if store.Deliveries.Count(tx, "account", r.Account) >= maxUnsent {
 			return nil
 		}
+		if strings.HasPrefix(t.ARN, topicARN) {
+			text, err := shape(r, &t, JSON(e))
+			if err != nil {
+				continue // as for other targets: another try would fail as well
+			}
+			owner := model.Owned{Account: r.Account, Region: strings.Split(t.ARN, ":")[3]}
+			if _, err := Publish(tx, owner, Message{TopicARN: t.ARN, Message: string(text)}, nil); err != nil && !errors.Is(err, ErrNoTopic) {
+				return err
+			}
+			continue
+		}
 		d := &model.Delivery{ID: store.Key(e.ID, r.Name, t.ID), Owned: r.Owned, Rule: r.ID, Target: t.ID, Event: string(JSON(e)), Made: tx.Now(), Next: tx.Now()}
 		if err := store.Deliveries.Put(tx, d); err != nil {
 			return err
@@ -234,9 +246,7 @@ func (b *Bus) deliver(ctx context.Context, v store.View) (bool, error) {
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
-			if r, t := target(v, d); t != nil { // else it is gone, and wants nothing
-				failed[i] = b.Targets.Send(ctx, r, t, []byte(d.Event))
-			}
+			failed[i] = b.try(ctx, v, d)
 		})
 	}
 	wg.Wait()
@@ -253,7 +263,27 @@ func (b *Bus) deliver(ctx context.Context, v store.View) (bool, error) {
 	})
 }
 
+// try sends a delivery once. A target or subscription that is gone wants nothing.
+func (b *Bus) try(ctx context.Context, v store.View, d *model.Delivery) error {
+	if d.Rule == "" {
+		return b.Targets.Post(ctx, d.Target, []byte(d.Event))
+	}
+	if s := store.Subscriptions.Get(v, d.Rule); s != nil {
+		ctx, cancel := context.WithTimeout(ctx, patience)
+		defer cancel()
+		return b.Targets.toSubscriber(ctx, s, d.Event)
+	}
+	if r, t := target(v, d); r != nil {
+		return b.Targets.Send(ctx, r, t, []byte(d.Event))
+	}
+	return nil
+}
+
+// target returns a delivery's rule, if it has one, and the target that says how often it is tried.
 func target(r store.Reader, d *model.Delivery) (*model.EventRule, *model.EventTarget) {
+	if d.Rule == "" || store.Subscriptions.Get(r, d.Rule) != nil {
+		return nil, &messageTries
+	}
 	rule := store.EventRules.Get(r, d.Rule)
 	if rule == nil {
 		return nil, nil
@@ -275,7 +305,7 @@ func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 	next.Tries++
 	_, t := target(tx, d)
 	if t == nil || errors.Is(failed, ErrFinal) || next.Tries > t.Retries || tx.Now().Sub(d.Made) > t.MaxAge {
-		b.Log.Warn("an event is given up", "account", d.Account, "rule", d.Rule, "target", d.Target, "tries", next.Tries, "err", failed)
+		b.Log.Warn("an event is given up", "account", d.Account, "rule", d.Rule, "delivery", d.ID, "tries", next.Tries, "err", failed)
 		return store.Deliveries.Delete(tx, d.ID)
 	}
 	next.Next = tx.Now().Add(min(time.Second<<min(next.Tries-1, 10), maxPause))

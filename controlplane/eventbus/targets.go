@@ -32,6 +32,8 @@ type Targets struct {
 	Dir      string            // of files
 	// Reach has networks that webhooks may be in besides the internet.
 	Reach []netip.Prefix
+	// Mail sends what topics have for addresses; nil without a mail server.
+	Mail *Mailer
 
 	once   sync.Once
 	client *http.Client
@@ -65,8 +67,26 @@ func (t *Targets) Check(account, arn string) error {
 		}
 		return nil
 	}
+	if parts := strings.Split(arn, ":"); len(parts) == 6 && strings.HasPrefix(arn, topicARN) {
+		if !IsTopicOf(model.Owned{Account: account, Region: parts[3]}, arn) {
+			return errors.New("a topic must be the account's own")
+		}
+		return nil
+	}
+	return CheckWebhook(arn)
+}
+
+// CheckWebhook reports why a text is neither a webhook's URL nor its ARN.
+func CheckWebhook(arn string) error {
 	_, err := webhook(arn)
 	return err
+}
+
+// Post sends a JSON document to a webhook, once.
+func (t *Targets) Post(ctx context.Context, webhook string, document []byte) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	return t.post(ctx, &model.EventTarget{ARN: webhook}, document)
 }
 
 func webhook(arn string) (*url.URL, error) {
@@ -146,7 +166,9 @@ func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) 
 		req.Header.Set(k, v)
 	}
 	resp, err := t.http().Do(req)
-	if err != nil {
+	if e, ok := errors.AsType[*url.Error](err); ok { // it has the URL, with any token in it
+		return fmt.Errorf("%s: %w", u.Host, e.Err)
+	} else if err != nil {
 		return err
 	}
 	defer resp.Body.Close()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
@@ -39,7 +38,7 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 		events   []model.LogEvent
 		rejected logs.RejectedLogEventsInfo
 	)
-	now, batch := time.Now(), rand.IntN(1e6)
+	now := time.Now()
 	for i, e := range in.LogEvents {
 		switch at := *e.Timestamp; {
 		case at < now.Add(-maxAge).UnixMilli():
@@ -49,15 +48,14 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 		case at > now.Add(maxAhead).UnixMilli():
 			rejected.TooNewLogEventStartIndex = cmp.Or(rejected.TooNewLogEventStartIndex, new(int64(i)))
 		default:
-			id := fmt.Sprintf("%013d%019d%06d%04d", at, now.UnixNano(), batch, i)
-			events = append(events, model.LogEvent{ID: id, Group: g.ID, Stream: s.ID, At: at, Ingested: now.UnixMilli(), Message: *e.Message})
+			events = append(events, model.LogEvent{At: at, Message: *e.Message})
 		}
 	}
 	if n := len(events); n > 0 && events[n-1].At-events[0].At > (24*time.Hour).Milliseconds() {
 		return nil, invalid("The batch of log events in a single PutLogEvents request cannot span more than 24 hours.")
 	}
 	if len(events) > 0 {
-		err = a.events.Put(events)
+		err = a.writer.keep(g, s, eventsOf(s, events))
 	}
 	if err != nil {
 		return nil, apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "The events cannot be kept: %s.", err)

@@ -135,7 +135,7 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 	for _, g := range rows {
 		x := &logs.LogGroup{
 			LogGroupName: &g.Name, CreationTime: new(g.Created.UnixMilli()), Arn: new(g.ARN() + ":*"), LogGroupArn: new(g.ARN()),
-			LogGroupClass: new("STANDARD"), MetricFilterCount: new(int64), StoredBytes: new(int64),
+			LogGroupClass: new("STANDARD"), MetricFilterCount: new(int64(len(g.Filters))), StoredBytes: new(int64),
 		}
 		if g.Days > 0 {
 			x.RetentionInDays = new(int64(g.Days))

@@ -29,7 +29,10 @@ type Events interface {
 	Extents(ctx context.Context, group string) (map[string]model.LogExtent, error)
 }
 
-type api struct{ events Events }
+type api struct {
+	events Events
+	writer *Writer
+}
 
 // noEvents is for registries that are only listed or tested.
 type noEvents struct{}
@@ -43,10 +46,11 @@ func (noEvents) Read(context.Context, model.LogQuery) ([]model.LogEvent, error) 
 // Extents implements Events.
 func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, error) { return nil, nil }
 
-// Register adds the actions to a registry. Without events, none are accepted.
-func Register(r *wire.Registry[*action.Call], events Events) {
+// Register adds the actions to a registry. Without a writer, no events are accepted.
+func Register(r *wire.Registry[*action.Call], w *Writer) {
 	r.Add(logs.Service)
-	a := &api{cmp.Or[Events](events, noEvents{})}
+	w = cmp.Or(w, &Writer{Events: noEvents{}})
+	a := &api{w.Events, w}
 	reads := func(name string) wire.Spec { return wire.Spec{Service: "logs", Name: name, Resource: "log-group"} }
 	writes := func(name string) wire.Spec { s := reads(name); s.Mutates = true; return s }
 	wire.Handle(r, writes("CreateLogGroup"), createGroup)
@@ -62,9 +66,16 @@ func Register(r *wire.Registry[*action.Call], events Events) {
 	wire.Handle(r, writes("DeleteLogStream"), deleteStream)
 	wire.Handle(r, reads("PutLogEvents"), a.putEvents) // it only reads the state
 	wire.Handle(r, reads("GetLogEvents"), a.getEvents)
-	filter := reads("FilterLogEvents")
-	filter.Partial = "no patterns of space-delimited fields"
-	wire.Handle(r, filter, a.filterEvents)
+	wire.Handle(r, reads("FilterLogEvents"), a.filterEvents)
+	wire.Handle(r, writes("PutMetricFilter"), putMetricFilter)
+	wire.Handle(r, reads("DescribeMetricFilters"), describeMetricFilters)
+	wire.Handle(r, writes("DeleteMetricFilter"), deleteMetricFilter)
+	wire.Handle(r, reads("TestMetricFilter"), testMetricFilter)
+	subscribe := writes("PutSubscriptionFilter")
+	subscribe.Partial = "to webhooks"
+	wire.Handle(r, subscribe, putSubscriptionFilter)
+	wire.Handle(r, reads("DescribeSubscriptionFilters"), describeSubscriptionFilters)
+	wire.Handle(r, writes("DeleteSubscriptionFilter"), deleteSubscriptionFilter)
 	r.ResourcesOf("logs", resources)
 }
 

@@ -11,10 +11,12 @@ import (
 	"strings"
 )
 
-// pattern is a filter pattern: terms, or a condition on JSON.
+// pattern is a filter pattern: terms, a condition on JSON, or fields between spaces.
 type pattern struct {
 	matches  func(message string) bool
 	contains []string // what every match has, which the store can look for
+	// fields returns a message's fields by their names, such as $status. It is nil unless they are between spaces.
+	fields func(message string) map[string]string
 }
 
 const quoted = `"(?:[^"\\]|\\.)*"|%[^%]+%`
@@ -29,7 +31,7 @@ func parsePattern(text string) (pattern, error) {
 	case len(text) > 1024:
 		return pattern{}, errors.New("it has more than 1,024 characters")
 	case strings.HasPrefix(text, "["):
-		return pattern{}, errors.New("patterns of space-delimited fields are not supported; use terms or a %regular expression%")
+		return parseFieldPattern(text)
 	case strings.HasPrefix(text, "{"):
 		return parseJSONPattern(text[1:])
 	case text == `" "`: // documented to match everything
@@ -78,6 +80,7 @@ type condition func(document any) bool
 type jsonParser struct {
 	rest string
 	err  error
+	bare bool // names have no "$." before them
 }
 
 func parseJSONPattern(text string) (pattern, error) {
@@ -125,12 +128,15 @@ func (p *jsonParser) single() condition {
 		}
 		return c
 	}
+	if p.bare {
+		p.rest = "$." + p.rest
+	}
 	m := comparison.FindStringSubmatch(p.rest)
 	if m == nil {
 		return p.fail(fmt.Errorf("a comparison such as $.level = error is expected at %.20q", p.rest))
 	}
 	p.rest = p.rest[len(m[0]):]
-	path, op := strings.FieldsFunc(m[1], func(r rune) bool { return strings.ContainsRune(".[]", r) }), m[2]+m[3]
+	path, op := steps(m[1]), m[2]+m[3]
 	want, isRegexp := unquote(m[4])
 	number, notNumber := strconv.ParseFloat(want, 64)
 	if !isRegexp {
@@ -154,6 +160,11 @@ func (p *jsonParser) single() condition {
 		}
 		return (op == "=" || op == "!=") && re.MatchString(fmt.Sprint(v)) == (op == "=")
 	}
+}
+
+// steps are the members and indexes of a path such as a.b[0].
+func steps(path string) []string {
+	return strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(".[]", r) })
 }
 
 func lookUp(v any, path []string) (_ any, found bool) {

@@ -13,9 +13,21 @@ func TestPatterns(t *testing.T) {
 			t.Errorf("%s: %v, want %v", text, err, want)
 		}
 	}
-	for _, text := range []string{`{`, `{ $.a = 1`, `{ ($.a = 1 }`, `{ a = 1 }`, `%(%`, `[a, b]`} {
+	for _, text := range []string{`{`, `{ $.a = 1`, `{ ($.a = 1 }`, `{ a = 1 }`, `%(%`, `[a, b`, `[a, = 1]`, `[..., a, ...]`} {
 		if _, err := parsePattern(text); err == nil {
 			t.Errorf("%s was taken", text)
+		}
+	}
+}
+
+func TestPatternsOfFields(t *testing.T) {
+	const message = `10.0.0.7 - amy [10/Oct/2026:13:25:15 +0000] "GET /index.html HTTP/1.1" 404 1534`
+	for text, want := range map[string]bool{
+		`[]`: true, `[ip, id, user, time, request, status, bytes]`: true, `[a, b, c, d, e, f, g, h]`: false, `[ip = 10.0.*, ...]`: true, `[..., status = 4*, bytes > 1000]`: true,
+		`[..., status = 404 || status = 410, bytes < 1000]`: false, `[..., request = "GET *", status != 200, bytes]`: true, `[ip, id, user = bob, ...]`: false, `[ip, rest = "*1534"]`: true,
+	} {
+		if p, err := parsePattern(text); err != nil || p.matches(message) != want {
+			t.Errorf("%s: %v, want %v", text, err, want)
 		}
 	}
 }

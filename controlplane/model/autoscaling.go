@@ -37,17 +37,18 @@ type ScalingGroup struct {
 	// Setbacks are written by the group's loop: zones in which launches fail, each once.
 	Setbacks []Setback
 
-	TargetGroups []string          `since:"5"` // ARNs
-	Suspended    map[string]string `since:"5"` // processes, with the reason
-	Metrics      []string          `since:"5"` // that it reports
-	Mixed        MixedPolicy       `since:"5"`
-	Pool         WarmPool          `since:"5"`
-	Maintenance  HealthyRange      `since:"5"` // zero: none was set
-	Hooks        []LifecycleHook   `since:"5"`
-	Policies     []ScalingPolicy   `since:"5"`
-	Schedules    []ScheduledAction `since:"5"`
-	Refreshes    []Refresh         `since:"5"` // the newest first
-	Scaled       time.Time         `since:"5"` // when a policy last changed Desired
+	TargetGroups  []string          `since:"5"` // ARNs
+	Suspended     map[string]string `since:"5"` // processes, with the reason
+	Metrics       []string          `since:"5"` // that it reports
+	Mixed         MixedPolicy       `since:"5"`
+	Pool          WarmPool          `since:"5"`
+	Maintenance   HealthyRange      `since:"5"` // zero: none was set
+	Hooks         []LifecycleHook   `since:"5"`
+	Policies      []ScalingPolicy   `since:"5"`
+	Schedules     []ScheduledAction `since:"5"`
+	Notifications []Notification    `since:"5"`
+	Refreshes     []Refresh         `since:"5"` // the newest first
+	Scaled        time.Time         `since:"5"` // when a policy last changed Desired
 	// Cooling is the cooldown, in seconds, that begins when the work of a simple policy is done. It ends at Cooled.
 	Cooling int64     `since:"5"`
 	Cooled  time.Time `since:"5"`

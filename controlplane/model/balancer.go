@@ -51,6 +51,23 @@ type Listener struct {
 	Actions      []ListenerAction
 	Created      time.Time
 	Tags         Tags
+	Mutual       MutualTLS `since:"5"`
+}
+
+// MutualTLS is what an HTTPS listener does with the certificates of clients.
+type MutualTLS struct {
+	Mode       string // verify or passthrough; empty asks for none
+	TrustStore string // ARN
+	AnyAge     bool   // a certificate that has ended counts
+}
+
+// TrustStore has the authorities whose clients a listener lets in.
+type TrustStore struct {
+	ID string // its ARN
+	Owned
+	Name         string
+	Certificates []string // PEM
+	Tags         Tags
 }
 
 // ListenerRule is what a listener does with requests that meet all of its conditions.

@@ -74,8 +74,10 @@ type Event struct {
 type Delivery struct {
 	ID string // the event's, the rule's name and the target's id
 	Owned
-	Rule   string // the rule's ID
-	Target string // its ID
+	// Rule is an event rule's ID, and Target one of its targets. For a message of a topic they are a subscription's ARN
+	// and its protocol. Without a Rule, Target is a webhook's ARN.
+	Rule   string
+	Target string
 	Event  string // JSON
 	Made   time.Time
 	Tries  int

@@ -10,7 +10,32 @@ type LogGroup struct {
 	Created time.Time
 	Days    int // for which events are kept; 0 is for ever
 	Tags    Tags
+
+	Filters []MetricFilter `since:"5"`
+	// Subscriptions is a list of LogSubscription in JSON: there may be tokens in their URLs.
+	Subscriptions []byte `since:"5" sealed:"own"`
 }
+
+// MetricFilter makes samples of a group's events as they arrive.
+type MetricFilter struct {
+	Name, Pattern string
+	Created       time.Time
+	// Metric has, as the values of its dimensions, the fields that they come from.
+	Metric     Metric
+	Value      string // a number, or a field
+	Unit       string
+	Default    float64 // counts for a batch without a match, if HasDefault
+	HasDefault bool
+}
+
+// LogSubscription sends a group's events to a webhook as they arrive.
+type LogSubscription struct {
+	Name, Pattern, Destination, Role string
+	Created                          time.Time
+}
+
+// ConsoleGroup is the name of the log group that, if an account has it, gets what its guests print on their serial consoles.
+const ConsoleGroup = "/mica/console"
 
 // ARN is the group's, without the :* that some answers add.
 func (g *LogGroup) ARN() string {

@@ -36,10 +36,14 @@ type HealthyRange struct{ Min, Max int64 }
 // LifecycleHook holds instances on their way in or out.
 type LifecycleHook struct {
 	Name, Metadata string
+	Topic, Role    string // ARNs: where it is announced too, and a role that is kept and shown
 	Launching      bool
 	Timeout        int64 // seconds
 	Continue       bool  // when time runs out; else it abandons
 }
+
+// Notification has a topic get one type of a group's events.
+type Notification struct{ Topic, Type string }
 
 // HookWait is a hook that holds an instance.
 type HookWait struct {
@@ -49,9 +53,10 @@ type HookWait struct {
 
 // The types of scaling policies.
 const (
-	PolicySimple   = "SimpleScaling"
-	PolicyStep     = "StepScaling"
-	PolicyTracking = "TargetTrackingScaling"
+	PolicySimple     = "SimpleScaling"
+	PolicyStep       = "StepScaling"
+	PolicyTracking   = "TargetTrackingScaling"
+	PolicyPredictive = "PredictiveScaling"
 )
 
 // ScalingPolicy changes a group's desired capacity when an alarm says so.
@@ -68,7 +73,7 @@ type ScalingPolicy struct {
 	Target    float64
 	Period    int64  // of its alarms, in seconds
 	High, Low string // their names; no Low if it does not scale in
-	Needs     int64  // the capacity that it last worked out
+	Needs     int64  // the capacity that it last worked out; of a predictive policy, what the group is kept at
 }
 
 // ScalingStep applies while the metric is between Low and High above the alarm's threshold.

@@ -52,9 +52,10 @@ type PricePoint struct {
 
 // Fleet launches instances of several sorts up to a capacity.
 type Fleet struct {
-	ID string // fleet- and a UUID
+	ID string // fleet- or sfr-, and a UUID
 	Owned
 	Request          []byte // JSON: parameters of CreateFleet
+	Config           []byte `sealed:"alike"` // JSON: what RequestSpotFleet said, of which Request was made; empty for CreateFleet
 	Created, Deleted time.Time
 	Ends             bool // its instances end with it
 	Members          []FleetMember

@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Trail has an account's calls written into a bucket.
 type Trail struct {
@@ -15,6 +18,10 @@ type Trail struct {
 	Tags        Tags
 	Created     time.Time
 
+	// LogGroup, an ARN, gets the records too. LogRole is kept and shown.
+	LogGroup string `since:"5"`
+	LogRole  string `since:"5"`
+
 	Logging bool
 	Started time.Time // when logging was started last
 	Stopped time.Time
@@ -24,6 +31,11 @@ type Trail struct {
 	Through   map[string]int64
 	Delivered time.Time
 	Fault     string // why the last delivery failed; empty if it did not
+}
+
+// LogGroupName is the name in LogGroup.
+func (t *Trail) LogGroupName() string {
+	return strings.TrimSuffix(strings.TrimPrefix(t.LogGroup, (&LogGroup{Owned: t.Owned}).ARN()), ":*")
 }
 
 // TrailSelector says which calls a trail is about.

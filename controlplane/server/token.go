@@ -34,7 +34,7 @@ func (t *token) key(scope string) string {
 
 // token returns nil for a request without one.
 func (c *exchange) token(in wire.Input) *token {
-	said, _ := in.Token()
+	said, _ := in.Idempotency()
 	if said == nil || *said == "" {
 		return nil
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/quota"
 	"github.com/micacloud/mica/controlplane/rbin"
 	"github.com/micacloud/mica/controlplane/servicequotas"
+	"github.com/micacloud/mica/controlplane/sns"
 	"github.com/micacloud/mica/controlplane/ssm"
 	"github.com/micacloud/mica/controlplane/sts"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -39,7 +40,8 @@ type Deps struct {
 	CloudWatch cloudwatch.Deps
 	Events     events.Deps
 	EBS        ebs.Deps
-	Logs       logs.Events
+	Logs       *logs.Writer
+	SNS        sns.Deps
 }
 
 // New returns a registry with all actions of all services.
@@ -64,8 +66,9 @@ func New(d Deps) *wire.Registry[*action.Call] {
 	rbin.Register(r)
 	dlm.Register(r)
 	acm.Register(r)
-	elasticloadbalancing.Register(r, elasticloadbalancing.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions})
-	autoscaling.Register(r, d.CloudWatch.Actions)
+	sns.Register(r, d.SNS, d.CloudWatch.Actions)
+	elasticloadbalancing.Register(r, elasticloadbalancing.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions}, d.EC2.Parameter)
+	autoscaling.Register(r, d.CloudWatch.Actions, d.CloudWatch.Metrics)
 	return r
 }
 

@@ -56,6 +56,12 @@ var (
 		by("account", func(r *model.Delivery) string { return r.Account }),
 		by("due", func(r *model.Delivery) string { return Due(r.Next) })).Since(2)
 
+	// Topics and Subscriptions have an index "owner" by Key(account, region).
+	Topics        = Define("topics", func(r *model.Topic) string { return r.ID }, by("owner", func(r *model.Topic) string { return Key(r.Account, r.Region) })).Since(5)
+	Subscriptions = Define("subscriptions", func(r *model.Subscription) string { return r.ID },
+		by("owner", func(r *model.Subscription) string { return Key(r.Account, r.Region) }),
+		by("topic", func(r *model.Subscription) string { return r.Topic })).Since(5)
+
 	// Trails are by account, region and name.
 	Trails = Define("trails", func(r *model.Trail) string { return r.ID }).Since(2)
 
@@ -199,6 +205,7 @@ var (
 		by("region", func(r *model.SpotRequest) string { return r.Region })).Since(5)
 	SpotPrices = Define("spot_prices", func(r *model.SpotPrice) string { return r.ID }).Since(5)
 	Fleets     = Define("fleets", func(r *model.Fleet) string { return r.ID }, by("account", func(r *model.Fleet) string { return r.Account })).Since(5)
+	SpotFleets = Define("spot_fleets", func(r *model.Fleet) string { return r.ID }, by("account", func(r *model.Fleet) string { return r.Account })).Since(5)
 
 	// KeyPairs have a unique index "name" by Key(account, region, name).
 	KeyPairs = Define("key_pairs", func(r *model.KeyPair) string { return r.ID }, by("account", func(r *model.KeyPair) string { return r.Account }), unique("name", func(r *model.KeyPair) string { return Key(r.Account, r.Region, r.Name) }))
@@ -329,7 +336,10 @@ var (
 		by("dns", func(r *model.LoadBalancer) string { return strings.ToLower(r.DNSName()) }),
 		unique("name", func(r *model.LoadBalancer) string { return Key(r.Account, r.Region, r.Name) })).Since(4)
 	// Listeners and their rules are by each target "group" that they forward to.
+	TrustStores = Define("trust_stores", func(r *model.TrustStore) string { return r.ID },
+		unique("name", func(r *model.TrustStore) string { return Key(r.Account, r.Region, r.Name) })).Since(5)
 	Listeners = Define("listeners", func(r *model.Listener) string { return r.ID },
+		by("trust_store", func(r *model.Listener) string { return r.Mutual.TrustStore }),
 		by("balancer", func(r *model.Listener) string { return r.Balancer }),
 		Index[model.Listener]{Name: "group", Keys: func(r *model.Listener) []string { return model.GroupsOf(r.Actions) }},
 		Index[model.Listener]{Name: "certificate", Keys: func(r *model.Listener) []string { return r.Certificates }}).Since(4)

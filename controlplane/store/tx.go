@@ -37,6 +37,8 @@ type Reader interface {
 	saw(slot int, key string)
 	get(rowKey) any
 	rows() *cache
+	// Knows reports whether all servers understand a schema.
+	Knows(schema int) bool
 }
 
 // View reads one version of the state, which never changes. Any number of goroutines

@@ -45,6 +45,9 @@ const (
 // Metrics is a metric.Store.
 type Metrics struct {
 	Mirror
+	// Remote gets what is put here, and not what is copied from other servers. Nil is none.
+	Remote *Remote
+
 	now   func() time.Time
 	tiers [len(tiers)]lazy[*storage.Storage]
 	slots struct {
@@ -75,18 +78,25 @@ func OpenMetrics(dir string, log *slog.Logger) *Metrics {
 
 // Put implements metric.Store.
 func (m *Metrics) Put(series []metric.Series) error {
-	batch, durable := metricBatch{Series: make([]metric.Series, 0, len(series))}, false
+	batch := metricBatch{Series: make([]metric.Series, 0, len(series))}
+	var put []metric.Series // by users
 	for _, s := range series {
 		if s.Source != "" {
 			batch.Series = append(batch.Series, s)
 		} else {
-			batch.Series, durable = append(batch.Series, m.spread(s)...), true
+			put = append(put, m.spread(s)...)
 		}
 	}
-	if len(batch.Series) == 0 {
+	measured := batch.Series
+	if batch.Series = append(batch.Series, put...); len(batch.Series) == 0 {
 		return nil
 	}
-	return m.accept(batch, durable)
+	if err := m.accept(batch, len(put) > 0); err != nil {
+		return err
+	}
+	m.Remote.add(measured, true)
+	m.Remote.add(put, false)
+	return nil
 }
 
 // spread gives each sample a source and a millisecond in its second that no other has.

@@ -28,7 +28,9 @@ type Courier struct {
 	DB      store.DB
 	Servers func() map[string]Asker // by their ids
 	// Put writes an object, all of it or nothing.
-	Put   func(ctx context.Context, bucket, name string, b []byte) error
+	Put func(ctx context.Context, bucket, name string, b []byte) error
+	// Lines adds to a stream of a log group.
+	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 	Every time.Duration // between deliveries; 5 minutes, as at AWS
 	Log   *slog.Logger
 	Now   func() time.Time
@@ -106,6 +108,7 @@ func (c *Courier) note(ctx context.Context, id, server string, to int64, fault e
 func (c *Courier) bring(ctx context.Context, t *model.Trail, ask Asker, from, to int64) error {
 	q := Query{Account: t.Account, Before: to, After: from, Max: 1000}
 	byRegion := map[string][]json.RawMessage{}
+	var lines []model.LogEvent
 	for {
 		found, err := ask(ctx, q)
 		if err != nil {
@@ -115,6 +118,9 @@ func (c *Courier) bring(ctx context.Context, t *model.Trail, ask Asker, from, to
 			var r Record
 			if err := json.Unmarshal(e.Event, &r); err == nil && wants(t, &r) {
 				byRegion[r.Region] = append(byRegion[r.Region], e.Event)
+				if t.LogGroup != "" {
+					lines = append(lines, model.LogEvent{At: e.At / 1e6, Message: string(e.Event)})
+				}
 			}
 		}
 		if found.Down == 0 {
@@ -131,7 +137,10 @@ func (c *Courier) bring(ctx context.Context, t *model.Trail, ask Asker, from, to
 		}
 		all = errors.Join(all, c.Put(ctx, t.Bucket, objectName(t, region, time.Unix(0, to), b), b))
 	}
-	return all
+	if slices.Reverse(lines); all != nil || len(lines) == 0 { // the next try would bring them again
+		return all
+	}
+	return c.Lines(ctx, c.DB, t.Owned, t.LogGroupName(), t.Account+"_CloudTrail_"+t.Region, lines)
 }
 
 func packed(records []json.RawMessage) ([]byte, error) {

@@ -149,7 +149,7 @@ const (
 var secret = regexp.MustCompile(`(?i)(userdata|password|secret|privatekey|plaintext|sessiontoken|identitytoken|samlassertion|authenticationcode|serialnumbercode|securitytoken|ciphertextblob|rawmessage|headerparameters|querystringparameters)`)
 
 // secretValues are actions whose values are all secrets, by the parameter that has them.
-var secretValues = map[string]string{"ssm:PutParameter": "Value", "events:PutTargets": "Arn"}
+var secretValues = map[string]string{"ssm:PutParameter": "Value", "events:PutTargets": "Arn", "sns:Subscribe": "Endpoint", "sns:ConfirmSubscription": "Token", "logs:PutSubscriptionFilter": "destinationArn"}
 
 // ids are what EC2's resources are called.
 var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)

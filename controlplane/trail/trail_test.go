@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -164,12 +165,18 @@ func TestMerge(t *testing.T) {
 func TestTrailsAreDelivered(t *testing.T) {
 	c, db := &clock{begin}, store.NewMemory()
 	j := newJournal(t, c, 0)
-	row := &model.Trail{ID: "t", Owned: model.Owned{Account: "1", Region: "us-east-1"}, Name: "all", Bucket: "b", Prefix: "p", Logging: true, Started: begin}
+	row := &model.Trail{ID: "t", LogGroup: "arn:aws:logs:us-east-1:1:log-group:calls:*", Owned: model.Owned{Account: "1", Region: "us-east-1"}, Name: "all", Bucket: "b", Prefix: "p", Logging: true, Started: begin}
 	if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Trails.Put(tx, row) }); err != nil {
 		t.Fatal(err)
 	}
-	objects, full := map[string][]byte{}, false
+	objects, full, logged := map[string][]byte{}, false, ""
 	courier := &Courier{DB: db, Log: slog.New(slog.DiscardHandler), Now: c.now, Servers: func() map[string]Asker { return map[string]Asker{"server-1": j.Lookup} },
+		Lines: func(_ context.Context, _ store.DB, _ model.Owned, group, _ string, lines []model.LogEvent) error {
+			for _, l := range lines {
+				logged += " " + group + ":" + regexp.MustCompile(`Call\d|Theirs`).FindString(l.Message)
+			}
+			return nil
+		},
 		Put: func(_ context.Context, bucket, name string, b []byte) error {
 			if full {
 				return fmt.Errorf("no room")
@@ -186,6 +193,9 @@ func TestTrailsAreDelivered(t *testing.T) {
 		if fault := store.Trails.Get(db.Stale(), "t").Fault; (fault != "") != full {
 			t.Errorf("after call %d the fault is %q", i, fault)
 		}
+	}
+	if logged != " calls:Call0 calls:Call1 calls:Call2 calls:Call3" {
+		t.Errorf("log groups got%s", logged)
 	}
 	text := ""
 	for name, b := range objects {

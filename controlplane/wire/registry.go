@@ -38,8 +38,8 @@ type Input interface {
 	// AsksDryRun reports whether the request is a dry run, and whether the action has
 	// that parameter.
 	AsksDryRun() (asked, has bool)
-	// Token returns the client token, and whether the action has that parameter.
-	Token() (token *string, has bool)
+	// Idempotency returns the client token, and whether the action has that parameter.
+	Idempotency() (token *string, has bool)
 }
 
 // Action is a registered action. C is what handlers are called with.
@@ -256,7 +256,7 @@ func (a *Action[C]) Read(r *Request) (Input, error) {
 	if err := query.Decode(tree, in); err != nil {
 		return nil, err
 	}
-	if token, _ := in.Token(); token != nil && !validToken(*token) {
+	if token, _ := in.Idempotency(); token != nil && !validToken(*token) {
 		return nil, apierr.New("InvalidParameterValue", "The value of parameter ClientToken is invalid. Expecting up to 64 ASCII characters.")
 	}
 	if a.check != nil {
@@ -269,7 +269,7 @@ func (a *Action[C]) Read(r *Request) (Input, error) {
 func (a *Action[C]) HasDryRun() bool { _, has := a.newInput().AsksDryRun(); return has }
 
 // HasToken reports whether the action has the parameter ClientToken.
-func (a *Action[C]) HasToken() bool { _, has := a.newInput().Token(); return has }
+func (a *Action[C]) HasToken() bool { _, has := a.newInput().Idempotency(); return has }
 
 // Awaits has a registered action answer only when something has come about that its change began:
 // arrived is asked again and again with the id that the call left in Made, for as long as clients wait.

@@ -22,6 +22,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/hostagent/metrics"
+
 	"github.com/micacloud/mica/hostagent/blockserver"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/doctor"
@@ -216,6 +218,7 @@ func New(cfg Config) (*Agent, error) {
 	a.set.runs = a.runs
 	a.reports.keptGuests(a.keptGuests())
 	a.status.wake = make(chan struct{}, 1)
+	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
 	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
 	simulated := newSimNetwork()
 	simulated.a, a.net = a, simulated

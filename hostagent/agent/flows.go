@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/netip"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -81,6 +82,11 @@ func (n *hostNetwork) logFlows(ctx context.Context, vpcID string) error {
 		for _, f := range files {
 			if err := f.Write(filepath.Join(n.a.cfg.DataDir, "flow-logs")); err != nil {
 				n.a.cfg.Log.Error("flow records are lost", "vpc_id", vpcID, "err", err)
+			}
+			if n.a.cfg.GuestMetrics && n.a.set.item("flowlog/"+f.Log).GetFlowLog().GetToGroup() {
+				for some := range slices.Chunk(f.Lines, 5000) {
+					n.a.measured.put(&agentpb.Measurement{Of: f.Interface, FlowLog: f.Log, AtUnixMilli: now.UnixMilli(), Lines: some})
+				}
 			}
 		}
 		return err

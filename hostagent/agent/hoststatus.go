@@ -58,6 +58,15 @@ func (s *hostStatus) hypervisor(err error, now time.Time) {
 	s.why = err
 }
 
+func (s *hostStatus) hypervisorUp() float64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.away.IsZero() {
+		return 1
+	}
+	return 0
+}
+
 // unready says why no guest can begin here for want of a hypervisor, or nothing.
 func (s *hostStatus) unready(now time.Time) string {
 	s.mu.Lock()

@@ -2,12 +2,17 @@ package agent
 
 import (
 	"context"
+	"iter"
 	"maps"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -18,12 +23,17 @@ const (
 	// maxUnsent measurements wait for a server: an hour's of 200 guests.
 	maxUnsent = 100_000
 	maxSent   = 5000 // in one message
+	// The same in bytes, for lines of consoles and flow logs.
+	maxUnsentBytes, maxSentBytes = 64 << 20, 2 << 20
 )
 
 // meter turns counters into measurements.
 type meter struct {
 	last   map[[2]string]reading // by what is counted, and the counter's name
 	unsent []*agentpb.Measurement
+
+	began    time.Time
+	consoles map[string]*console.Follower // by instance
 }
 
 type reading struct {
@@ -88,7 +98,7 @@ func (a *Agent) measure(ctx context.Context) {
 	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
 		return
 	}
-	m := &meter{last: map[[2]string]reading{}}
+	m := &meter{last: map[[2]string]reading{}, began: time.Now()}
 	for minute := time.Now().Truncate(time.Minute); ; {
 		began := time.Now().Truncate(measureEvery)
 		select {
@@ -115,10 +125,43 @@ func (a *Agent) measure(ctx context.Context) {
 			cancel()
 		}
 		minute = next
+		a.readConsoles(m, boots)
 		maps.DeleteFunc(m.last, func(_ [2]string, r reading) bool { return time.Since(r.at) > 3*time.Minute })
 		m.unsent = append(m.unsent, a.measured.take()...)
 		a.sendMeasurements(ctx, m)
 	}
+}
+
+// readConsoles takes the new lines of guests whose account has a log group for them.
+func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
+	was := m.consoles
+	m.consoles = map[string]*console.Follower{}
+	for _, b := range boots {
+		if !b.LogConsole {
+			continue
+		}
+		path, f := a.exec.ConsoleLog(b.InstanceId), was[b.InstanceId]
+		if f == nil {
+			if f = new(console.Follower); was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
+				f.SkipTo(path) // the agent before this one has sent the rest
+			}
+		}
+		m.consoles[b.InstanceId] = f
+		if lines, _ := f.Lines(path); len(lines) > 0 { // a guest that has not started has no file
+			m.unsent = append(m.unsent, &agentpb.Measurement{Of: b.InstanceId, AtUnixMilli: time.Now().UnixMilli(), Lines: lines})
+		}
+	}
+}
+
+// fitting returns how many measurements of a sequence fit into a number and a size, and at least one of any.
+func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
+	for _, m := range all {
+		if bytes -= proto.Size(m); n == most || n > 0 && bytes < 0 {
+			break
+		}
+		n++
+	}
+	return n
 }
 
 // measureMinute reads a guest's counters. Unless the minute is over it only notes where they stand.
@@ -161,9 +204,9 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
 	defer cancel()
-	m.unsent = m.unsent[max(0, len(m.unsent)-maxUnsent):]
+	m.unsent = m.unsent[len(m.unsent)-fitting(slices.Backward(m.unsent), maxUnsent, maxUnsentBytes):]
 	for conn := a.control.Load(); conn != nil && len(m.unsent) > 0; {
-		n := min(len(m.unsent), maxSent)
+		n := fitting(slices.All(m.unsent), maxSent, maxSentBytes)
 		if _, err := agentpb.NewControlClient(conn).Measure(ctx, &agentpb.Measurements{HostId: a.cfg.HostID, Measurements: m.unsent[:n]}); err != nil {
 			a.cfg.Log.Debug("measurements wait for a server", "host_id", a.cfg.HostID, "err", err)
 			return

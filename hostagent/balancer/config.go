@@ -193,6 +193,15 @@ func (w *writer) tls(l *agentpb.Balancer_Listener) string {
 	} else {
 		out += " ssl-min-ver TLSv1.3"
 	}
+	switch {
+	case l.Mutual == "passthrough" && len(l.Certificates) > 0: // HAProxy wants a file, whose content plays no part
+		out += " verify optional ca-ignore-err all crt-ignore-err all no-ca-names ca-file " + w.file(l.Certificates[0], ".pem")
+	case l.Mutual != "":
+		out += " verify required no-ca-names ca-file " + w.file(l.ClientAuthorities, ".ca.pem")
+		if l.AnyAge {
+			out += " crt-ignore-err 10" // OpenSSL's number for a certificate that has expired
+		}
+	}
 	policy := l.AlpnPolicy
 	if l.Protocol == "HTTPS" {
 		if policy = "HTTP2Preferred"; w.Attributes["routing.http2.enabled"] == "false" {

@@ -358,6 +358,44 @@ func TestTLSAndGRPC(t *testing.T) {
 	}
 }
 
+// TestMutualTLS: a target learns who the client is, and no client can claim to be another.
+func TestMutualTLS(t *testing.T) {
+	s := newSite(t)
+	s.web("a")
+	known, unknown := testkit.Certificate(t, "known"), testkit.Certificate(t, "unknown")
+	s.change(func(b *agentpb.Balancer) {
+		authority, _, _ := strings.Cut(string(known), "-----BEGIN PRIVATE")
+		for port, mode := range []string{"", "passthrough", "verify"} {
+			b.Listeners = append(b.Listeners, &agentpb.Balancer_Listener{
+				Protocol: "HTTPS", Port: int32(440 + port), Routes: []*route{to("web")}, Certificates: [][]byte{testkit.Certificate(t, "one.test")}, Mutual: mode, ClientAuthorities: []byte(authority),
+			})
+		}
+	})
+	for _, c := range []struct {
+		port int
+		as   []byte
+		want string
+	}{
+		{440, known, `^User`}, {441, nil, `^User`}, {441, unknown, `Mtls-Clientcert: -----BEGIN%20CERTIFICATE-----%0AMII`},
+		{442, known, `Clientcert-Subject: CN=known\s`}, {442, unknown, `^refused`}, {442, nil, `^refused`},
+	} {
+		own, _ := tls.X509KeyPair(c.as, c.as) // empty for none
+		transport := &http.Transport{DialContext: s.ns.Dial(nil), DisableKeepAlives: true, DisableCompression: true, TLSClientConfig: &tls.Config{
+			InsecureSkipVerify: true, GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &own, nil },
+		}}
+		r, _ := http.NewRequest("GET", fmt.Sprintf("https://127.0.0.1:%d/headers", c.port), nil)
+		r.Header.Set("X-Amzn-Mtls-Clientcert-Subject", "CN=forged")
+		got := []byte("refused")
+		if answer, err := transport.RoundTrip(r); err == nil {
+			got, _ = io.ReadAll(answer.Body)
+			answer.Body.Close()
+		}
+		if text := string(got); !regexp.MustCompile("(?m)"+c.want).MatchString(text) || strings.Contains(text, "forged") || c.want == `^User` && strings.Contains(text, "Mtls") {
+			t.Errorf("port %d, want %s: %s", c.port, c.want, got)
+		}
+	}
+}
+
 func TestProxyProtocol(t *testing.T) {
 	s := newSite(t)
 	l := s.listen()

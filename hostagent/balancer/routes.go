@@ -130,4 +130,19 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 	if w.on("routing.http.drop_invalid_header_fields.enabled") {
 		w.line("  option http-restrict-req-hdr-names delete")
 	}
+	w.clientCertificate(l)
+}
+
+// clientCertificate passes a client's certificate on. Targets believe these headers, so no listener lets a client send its own.
+func (w *writer) clientCertificate(l *agentpb.Balancer_Listener) {
+	const name, pem = "x-amzn-mtls-clientcert", "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64]%%0A-----END%%20CERTIFICATE-----%%0A"
+	w.line("  http-request del-header x-amzn-mtls- -m beg")
+	switch l.Mutual {
+	case "passthrough":
+		w.line(`  http-request set-header %s "%s" if { ssl_c_used }`, name, pem)
+	case "verify":
+		for _, h := range [][2]string{{"leaf", pem}, {"subject", "%[ssl_c_s_dn(,0,rfc2253)]"}, {"issuer", "%[ssl_c_i_dn(,0,rfc2253)]"}, {"serial-number", "%[ssl_c_serial,hex]"}} {
+			w.line(`  http-request set-header %s-%s "%s"`, name, h[0], h[1])
+		}
+	}
 }

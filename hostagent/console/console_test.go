@@ -209,16 +209,11 @@ func TestASlowReaderIsDropped(t *testing.T) {
 	guest := p.accept(t)
 	chunk := bytes.Repeat([]byte("x"), 32<<10)
 	const chunks = backlog/(32<<10) + 2
-	done := make(chan error, 1)
-	go func() {
-		_, err := io.ReadFull(fast, make([]byte, chunks*len(chunk)))
-		done <- err
-	}()
-	for range chunks {
+	for range chunks { // in step: on a busy machine a reader of its own pace is slow too
 		say(t, guest, string(chunk))
-	}
-	if err := <-done; err != nil {
-		t.Fatalf("the fast reader: %v", err)
+		if _, err := io.ReadFull(fast, make([]byte, len(chunk))); err != nil {
+			t.Fatalf("the fast reader: %v", err)
+		}
 	}
 	testkit.Wait(t, 10*time.Second, "the slow reader to be dropped", func() bool {
 		n, err := slow.Read(make([]byte, 1<<20))
@@ -263,4 +258,30 @@ func TestManySessionsComeAndGo(t *testing.T) {
 	if len(lines) != 0 {
 		t.Errorf("%d lines left open", len(lines))
 	}
+}
+
+// TestFollow: each line comes once, when it is whole, as plain text.
+func TestFollow(t *testing.T) {
+	path, f := filepath.Join(t.TempDir(), "console.log"), new(Follower)
+	want := func(want string) {
+		t.Helper()
+		if lines, err := f.Lines(path); err != nil || strings.Join(lines, "|") != want {
+			t.Errorf("got %q, %v; want %s", lines, err, want)
+		}
+	}
+	const first = "\x1b[0;32m  OK  \x1b[0m up\r\n\r\n\xffhal"
+	write(t, path, first)
+	want("  OK   up")
+	want("")
+	write(t, path, first+"f\r\n")
+	want("\uFFFDhalf")
+	if err := os.Rename(path, path+".0"); err != nil {
+		t.Fatal(err)
+	}
+	long := strings.Repeat("x", 2*len(first))
+	write(t, path, long+"\n")
+	want(long)
+	f = new(Follower)
+	f.SkipTo(path)
+	want("")
 }

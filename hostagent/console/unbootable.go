@@ -5,9 +5,6 @@ import (
 	"regexp"
 )
 
-// escapes are what terminals take for orders: firmware moves the cursor.
-var escapes = regexp.MustCompile(`\x1b\[[0-9;?=]*[A-Za-z]`)
-
 // unbootable is what firmware says last when it has found nothing to start, up to the console's
 // end: SeaBIOS, then OVMF, which goes on once a key was pressed.
 var unbootable = regexp.MustCompile(`(?:(No bootable device\.)|(No bootable option or device was found\.)\s+\S+ Press any key to enter the Boot Manager Menu\.)\s*$`)

@@ -33,8 +33,8 @@ type Log struct {
 
 // File is what is to be added to an interface's file of a log.
 type File struct {
-	Folder, Interface, Header string
-	Lines                     []string
+	Log, Folder, Interface, Header string
+	Lines                          []string
 }
 
 // Recorder gathers the flows of one VPC. It is used by one goroutine.
@@ -188,7 +188,7 @@ func (r *Recorder) Roll(now time.Time, all bool) []File {
 			if !all && now.Sub(w.began) < log.Interval {
 				continue
 			}
-			f := File{Folder: log.Folder, Interface: nic.ID, Lines: w.lines(names, nic, now)}
+			f := File{Log: log.ID, Folder: log.Folder, Interface: nic.ID, Lines: w.lines(names, nic, now)}
 			if log.Header {
 				f.Header = strings.Join(names, " ")
 			}

@@ -47,3 +47,8 @@ func (s *Services) DNS(rcode string, private bool) {
 func (s *Services) NTP(synchronized bool) {
 	s.ntp.WithLabelValues(strconv.FormatBool(synchronized)).Inc()
 }
+
+// HypervisorUp registers the gauge of whether libvirt answers.
+func HypervisorUp(reg prometheus.Registerer, up func() float64) {
+	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "mica_agent_hypervisor_up", Help: "1 if libvirt answered the last time that it was asked."}, up))
+}

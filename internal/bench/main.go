@@ -79,6 +79,8 @@ var benches = []bench{
 	{"elastic: p99 through an ALB / its configuration in HAProxy by hand (s)", 1.05, "lower", true, throughBalancer("alb", "hand", func(s served) float64 { return s.p99 })},
 	{"elastic: requests a second through an NLB / no balancer", 0, "higher", true, throughBalancer("nlb", "direct", func(s served) float64 { return s.rate })}, // told, not judged
 	{"elastic: the metrics of an idle guest / one core", 0.002, "lower", true, idleMetrics},
+	{"elastic: samples a second taken in / by the engine alone", 0, "higher", false, samplesTakenIn},
+	{"elastic: bytes on disk of a guest's samples of a day / 1 kB", 0, "lower", false, samplesOfADay},
 	{"elastic: evaluating 10,000 alarms (s) / 1 s", 1, "lower", true, alarmRound},
 	{"fast launch to SSH banner / cold boot (s)", 1.0 / 20, "lower", true, fastLaunch},
 	{"RunInstances to domain running / virsh define + start (s)", 1.10, "lower", true, domainRunning},
@@ -140,7 +142,7 @@ func run(ctx context.Context, only string, quick bool, write func([]byte) (int, 
 
 func (b bench) judge(ours, baseline float64) result {
 	r := result{Name: b.name, Ours: ours, Baseline: baseline, Ratio: ours / baseline, Bar: b.bar, Better: b.better}
-	r.OK = r.Ratio <= b.bar
+	r.OK = r.Ratio <= b.bar || b.bar == 0 // without a bar it is told, not judged
 	if b.better == "higher" {
 		r.OK = r.Ratio >= b.bar
 	}

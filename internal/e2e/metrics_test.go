@@ -72,3 +72,20 @@ cw.put_metric_alarm(AlarmName="busy", Namespace="AWS/EC2", MetricName="CPUUtiliz
     EvaluationPeriods=1, Threshold=1, ComparisonOperator="GreaterThanThreshold", AlarmActions=["arn:aws:automate:%s:ec2:stop" % cw.meta.region_name])`)
 	m.WaitState(id, "stopped")
 }
+
+// TestGuestsInLogGroups: a real guest's console and flows reach the groups that their account has made for them.
+func TestGuestsInLogGroups(t *testing.T) {
+	m := real(t, "lgr")
+	m.Python(watching + `
+for name in ("/mica/console", "flows"): logs.create_log_group(logGroupName=name)
+ec2.create_flow_logs(ResourceType="VPC", ResourceIds=[ec2.describe_vpcs()["Vpcs"][0]["VpcId"]], TrafficType="ALL", LogGroupName="flows", MaxAggregationInterval=60)`)
+	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--user-data", UserData("echo said $((6*7)) >/dev/console"))
+	m.WaitConsole(id, "said 42", patience)
+	if Reachable(m.Guest(id).PublicIP, 81) {
+		t.Error("the default group lets a stranger in")
+	}
+	m.Python(watching + `
+found = lambda group, pattern: [e["logStreamName"] for e in logs.filter_log_events(logGroupName=group, filterPattern=pattern)["events"]]
+until("the console", lambda: found("/mica/console", '"said 42"') == ["` + id + `"])
+until("the flows", lambda: found("flows", "[version, account, interface = eni-*, from, to, from_port, to_port = 81, ..., action = REJECT, status]"))`)
+}

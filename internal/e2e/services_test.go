@@ -29,8 +29,11 @@ func TestEveryServiceByCLI(t *testing.T) {
 		t.Fatal(err)
 	}
 	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
-	if err := os.WriteFile(filepath.Join(dir, "web.pem"), []byte(saved), 0o600); err != nil {
-		t.Fatal(err)
+	public, _, _ := strings.Cut(saved, "-----BEGIN PRIVATE")
+	for name, text := range map[string]string{"web.pem": saved, "clients.pem": public} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
 	}
 	checksum := sha256.Sum256(block)
 
@@ -51,7 +54,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Deps{}).Actions() {
-		if a.Service != "ec2" {
+		if a.Service != "ec2" && a.Name != "ConfirmSubscription" { // its token comes by mail: TestPeopleAreNotified
 			wantCalled(a.Of.Signs, a.Name)
 		}
 	}

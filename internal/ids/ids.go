@@ -35,6 +35,7 @@ const (
 	ConnectEndpoint = "eice"
 	SpotRequest     = "sir"
 	Fleet           = "fleet" // a UUID follows
+	SpotFleet       = "sfr"   // likewise
 	BalancerNode    = "lbn"
 	CIDRReservation = "scr"
 	Peering         = "pcx"
@@ -90,7 +91,7 @@ func Beside(prefix, id string) string {
 // the 8 of EC2's older ids.
 func Valid(prefix, s string) bool {
 	rest, ok := strings.CutPrefix(s, prefix+"-")
-	if ok && prefix == Fleet && len(rest) == 36 {
+	if ok && (prefix == Fleet || prefix == SpotFleet) && len(rest) == 36 {
 		rest = strings.ReplaceAll(rest, "-", "")
 	} else if !ok || len(rest) != digits && len(rest) != 8 {
 		return false

@@ -374,11 +374,14 @@ func (x *Measurements) GetMeasurements() []*Measurement {
 
 // Measurement is the values of one thing at one time.
 type Measurement struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Of            string                 `protobuf:"bytes,1,opt,name=of,proto3" json:"of,omitempty"`                                      // the id of an instance, a volume or a load balancer's node
-	TargetGroup   string                 `protobuf:"bytes,4,opt,name=target_group,json=targetGroup,proto3" json:"target_group,omitempty"` // the part of a node's traffic that was measured; empty for all
-	AtUnixMilli   int64                  `protobuf:"varint,2,opt,name=at_unix_milli,json=atUnixMilli,proto3" json:"at_unix_milli,omitempty"`
-	Values        map[string]float64     `protobuf:"bytes,3,rep,name=values,proto3" json:"values,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by CloudWatch's names
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Of          string                 `protobuf:"bytes,1,opt,name=of,proto3" json:"of,omitempty"`                                      // the id of an instance, a volume or a load balancer's node
+	TargetGroup string                 `protobuf:"bytes,4,opt,name=target_group,json=targetGroup,proto3" json:"target_group,omitempty"` // the part of a node's traffic that was measured; empty for all
+	AtUnixMilli int64                  `protobuf:"varint,2,opt,name=at_unix_milli,json=atUnixMilli,proto3" json:"at_unix_milli,omitempty"`
+	Values      map[string]float64     `protobuf:"bytes,3,rep,name=values,proto3" json:"values,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by CloudWatch's names
+	// lines are for a log group: what an instance printed on its console, or an interface's records of a flow log.
+	Lines         []string `protobuf:"bytes,5,rep,name=lines,proto3" json:"lines,omitempty"`
+	FlowLog       string   `protobuf:"bytes,6,opt,name=flow_log,json=flowLog,proto3" json:"flow_log,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -439,6 +442,20 @@ func (x *Measurement) GetValues() map[string]float64 {
 		return x.Values
 	}
 	return nil
+}
+
+func (x *Measurement) GetLines() []string {
+	if x != nil {
+		return x.Lines
+	}
+	return nil
+}
+
+func (x *Measurement) GetFlowLog() string {
+	if x != nil {
+		return x.FlowLog
+	}
+	return ""
 }
 
 type MeasureReply struct {
@@ -1771,7 +1788,8 @@ type Boot struct {
 	GuestAgent bool   `protobuf:"varint,502,opt,name=guest_agent,json=guestAgent,proto3" json:"guest_agent,omitempty"` // the guest has a channel for qemu-guest-agent
 	// The instance store: empty disks that live as long as this boot.
 	StoreDisks    int32 `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
-	StoreGb       int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"` // of each
+	StoreGb       int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"`          // of each
+	LogConsole    bool  `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1993,6 +2011,13 @@ func (x *Boot) GetStoreGb() int32 {
 		return x.StoreGb
 	}
 	return 0
+}
+
+func (x *Boot) GetLogConsole() bool {
+	if x != nil {
+		return x.LogConsole
+	}
+	return false
 }
 
 // Template is a guest that the host boots once, without a network, and saves. Fast launches continue from it.
@@ -4484,7 +4509,8 @@ type FlowLog struct {
 	Traffic       string                 `protobuf:"bytes,4,opt,name=traffic,proto3" json:"traffic,omitempty"`   // ACCEPT, REJECT or ALL
 	Format        string                 `protobuf:"bytes,5,opt,name=format,proto3" json:"format,omitempty"`     // EC2's; empty is the default
 	IntervalS     int32                  `protobuf:"varint,6,opt,name=interval_s,json=intervalS,proto3" json:"interval_s,omitempty"`
-	Header        bool                   `protobuf:"varint,7,opt,name=header,proto3" json:"header,omitempty"` // files begin with the names of the fields
+	Header        bool                   `protobuf:"varint,7,opt,name=header,proto3" json:"header,omitempty"`                  // files begin with the names of the fields
+	ToGroup       bool                   `protobuf:"varint,8,opt,name=to_group,json=toGroup,proto3" json:"to_group,omitempty"` // records go to the servers too, for a log group
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4564,6 +4590,13 @@ func (x *FlowLog) GetIntervalS() int32 {
 func (x *FlowLog) GetHeader() bool {
 	if x != nil {
 		return x.Header
+	}
+	return false
+}
+
+func (x *FlowLog) GetToGroup() bool {
+	if x != nil {
+		return x.ToGroup
 	}
 	return false
 }
@@ -8423,16 +8456,19 @@ func (x *ConnectKeysReply) GetStaples() map[string]string {
 }
 
 type Balancer_Listener struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Protocol      string                 `protobuf:"bytes,1,opt,name=protocol,proto3" json:"protocol,omitempty"`
-	Port          int32                  `protobuf:"varint,2,opt,name=port,proto3" json:"port,omitempty"`
-	Routes        []*Balancer_Route      `protobuf:"bytes,3,rep,name=routes,proto3" json:"routes,omitempty"`                              // by priority; the last has no conditions
-	Certificates  [][]byte               `protobuf:"bytes,4,rep,name=certificates,proto3" json:"certificates,omitempty"`                  // PEM with chain and key; the first is the default
-	TlsVersions   []string               `protobuf:"bytes,5,rep,name=tls_versions,json=tlsVersions,proto3" json:"tls_versions,omitempty"` // oldest first
-	Ciphers       []string               `protobuf:"bytes,6,rep,name=ciphers,proto3" json:"ciphers,omitempty"`
-	AlpnPolicy    string                 `protobuf:"bytes,7,opt,name=alpn_policy,json=alpnPolicy,proto3" json:"alpn_policy,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	Protocol          string                 `protobuf:"bytes,1,opt,name=protocol,proto3" json:"protocol,omitempty"`
+	Port              int32                  `protobuf:"varint,2,opt,name=port,proto3" json:"port,omitempty"`
+	Routes            []*Balancer_Route      `protobuf:"bytes,3,rep,name=routes,proto3" json:"routes,omitempty"`                              // by priority; the last has no conditions
+	Certificates      [][]byte               `protobuf:"bytes,4,rep,name=certificates,proto3" json:"certificates,omitempty"`                  // PEM with chain and key; the first is the default
+	TlsVersions       []string               `protobuf:"bytes,5,rep,name=tls_versions,json=tlsVersions,proto3" json:"tls_versions,omitempty"` // oldest first
+	Ciphers           []string               `protobuf:"bytes,6,rep,name=ciphers,proto3" json:"ciphers,omitempty"`
+	AlpnPolicy        string                 `protobuf:"bytes,7,opt,name=alpn_policy,json=alpnPolicy,proto3" json:"alpn_policy,omitempty"`
+	Mutual            string                 `protobuf:"bytes,8,opt,name=mutual,proto3" json:"mutual,omitempty"`                                                // verify or passthrough; empty asks clients for no certificate
+	ClientAuthorities []byte                 `protobuf:"bytes,9,opt,name=client_authorities,json=clientAuthorities,proto3" json:"client_authorities,omitempty"` // PEM, for verify
+	AnyAge            bool                   `protobuf:"varint,10,opt,name=any_age,json=anyAge,proto3" json:"any_age,omitempty"`                                // a client's certificate that has ended counts
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *Balancer_Listener) Reset() {
@@ -8512,6 +8548,27 @@ func (x *Balancer_Listener) GetAlpnPolicy() string {
 		return x.AlpnPolicy
 	}
 	return ""
+}
+
+func (x *Balancer_Listener) GetMutual() string {
+	if x != nil {
+		return x.Mutual
+	}
+	return ""
+}
+
+func (x *Balancer_Listener) GetClientAuthorities() []byte {
+	if x != nil {
+		return x.ClientAuthorities
+	}
+	return nil
+}
+
+func (x *Balancer_Listener) GetAnyAge() bool {
+	if x != nil {
+		return x.AnyAge
+	}
+	return false
 }
 
 type Balancer_Route struct {
@@ -9045,12 +9102,14 @@ const file_agent_proto_rawDesc = "" +
 	"\vagent.proto\x12\rmica.agent.v1\"g\n" +
 	"\fMeasurements\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12>\n" +
-	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\xdf\x01\n" +
+	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\x90\x02\n" +
 	"\vMeasurement\x12\x0e\n" +
 	"\x02of\x18\x01 \x01(\tR\x02of\x12!\n" +
 	"\ftarget_group\x18\x04 \x01(\tR\vtargetGroup\x12\"\n" +
 	"\rat_unix_milli\x18\x02 \x01(\x03R\vatUnixMilli\x12>\n" +
-	"\x06values\x18\x03 \x03(\v2&.mica.agent.v1.Measurement.ValuesEntryR\x06values\x1a9\n" +
+	"\x06values\x18\x03 \x03(\v2&.mica.agent.v1.Measurement.ValuesEntryR\x06values\x12\x14\n" +
+	"\x05lines\x18\x05 \x03(\tR\x05lines\x12\x19\n" +
+	"\bflow_log\x18\x06 \x01(\tR\aflowLog\x1a9\n" +
 	"\vValuesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"\x0e\n" +
@@ -9147,7 +9206,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xfb\a\n" +
+	"\x05value\"\x9d\b\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -9185,7 +9244,9 @@ const file_agent_proto_rawDesc = "" +
 	"guestAgent\x12 \n" +
 	"\vstore_disks\x18\xf7\x03 \x01(\x05R\n" +
 	"storeDisks\x12\x1a\n" +
-	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\"<\n" +
+	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\x12 \n" +
+	"\vlog_console\x18\xf9\x03 \x01(\bR\n" +
+	"logConsole\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -9246,7 +9307,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tinterface\x18\x02 \x01(\v2\x18.mica.agent.v1.InterfaceR\tinterface\x12\x19\n" +
 	"\adeleted\x18\xaa\x01 \x01(\bR\adeleted\x12\x1b\n" +
 	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\x124\n" +
-	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\"\xe4\r\n" +
+	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\"\xc4\x0e\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -9261,7 +9322,7 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"PeersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xf3\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xd3\x02\n" +
 	"\bListener\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\tR\bprotocol\x12\x12\n" +
 	"\x04port\x18\x02 \x01(\x05R\x04port\x125\n" +
@@ -9270,7 +9331,11 @@ const file_agent_proto_rawDesc = "" +
 	"\ftls_versions\x18\x05 \x03(\tR\vtlsVersions\x12\x18\n" +
 	"\aciphers\x18\x06 \x03(\tR\aciphers\x12\x1f\n" +
 	"\valpn_policy\x18\a \x01(\tR\n" +
-	"alpnPolicy\x1a\x95\x02\n" +
+	"alpnPolicy\x12\x16\n" +
+	"\x06mutual\x18\b \x01(\tR\x06mutual\x12-\n" +
+	"\x12client_authorities\x18\t \x01(\fR\x11clientAuthorities\x12\x17\n" +
+	"\aany_age\x18\n" +
+	" \x01(\bR\x06anyAge\x1a\x95\x02\n" +
 	"\x05Route\x12A\n" +
 	"\n" +
 	"conditions\x18\x01 \x03(\v2!.mica.agent.v1.Balancer.ConditionR\n" +
@@ -9502,7 +9567,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02ip\x18\x02 \x01(\tR\x02ip\x12\x1a\n" +
 	"\bresource\x18\x03 \x01(\tR\bresource\x12\x1f\n" +
 	"\vpublic_name\x18\x04 \x01(\tR\n" +
-	"publicName\"\xb6\x01\n" +
+	"publicName\"\xd1\x01\n" +
 	"\aFlowLog\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1a\n" +
 	"\bresource\x18\x02 \x01(\tR\bresource\x12\x16\n" +
@@ -9511,7 +9576,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x06format\x18\x05 \x01(\tR\x06format\x12\x1d\n" +
 	"\n" +
 	"interval_s\x18\x06 \x01(\x05R\tintervalS\x12\x16\n" +
-	"\x06header\x18\a \x01(\bR\x06header\"\xdd\x01\n" +
+	"\x06header\x18\a \x01(\bR\x06header\x12\x19\n" +
+	"\bto_group\x18\b \x01(\bR\atoGroup\"\xdd\x01\n" +
 	"\vDHCPOptions\x12\x1f\n" +
 	"\vdomain_name\x18\x01 \x01(\tR\n" +
 	"domainName\x12.\n" +

@@ -5,7 +5,37 @@ package gen
 import "github.com/micacloud/mica/controlplane/wire/query"
 
 // DecodeQuery implements query.Decodable.
+func (v *AcceleratorCount) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AcceleratorCountRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AcceleratorTotalMemoryMiB) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
@@ -470,6 +500,21 @@ func (v *AuthorizeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *BaselineEbsBandwidthMbps) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -566,6 +611,30 @@ func (v *CancelImportTaskRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CancelSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SpotFleetRequestIds = append(v.SpotFleetRequestIds, *e)
+				}
+			}
+		case "TerminateInstances":
+			v.TerminateInstances = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.SpotFleetRequestIds) > 0, n, "SpotFleetRequestId")
+	d.Require(v.TerminateInstances != nil, n, "TerminateInstances")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CancelSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -625,6 +694,38 @@ func (v *CapacityReservationTarget) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.CapacityReservationId = d.String(k)
 		case "CapacityReservationResourceGroupArn":
 			v.CapacityReservationResourceGroupArn = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClassicLoadBalancer) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClassicLoadBalancersConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClassicLoadBalancers":
+			v.ClassicLoadBalancers = []*ClassicLoadBalancer{}
+			for _, k := range d.Items(k, "") {
+				e := new(ClassicLoadBalancer)
+				e.DecodeQuery(d, k)
+				v.ClassicLoadBalancers = append(v.ClassicLoadBalancers, e)
+			}
+			d.Count(k, len(v.ClassicLoadBalancers), 1, 5)
 		default:
 			d.Unknown(k)
 		}
@@ -4043,6 +4144,51 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeSpotFleetInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SpotFleetRequestId != nil, n, "SpotFleetRequestId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SpotFleetRequestIds = append(v.SpotFleetRequestIds, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -5166,6 +5312,24 @@ func (v *FleetLaunchTemplateOverridesRequest) DecodeQuery(d *query.Decoder, n *q
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *FleetLaunchTemplateSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplateId":
+			v.LaunchTemplateId = d.String(k)
+		case "LaunchTemplateName":
+			v.LaunchTemplateName = d.String(k)
+			d.Length(k, v.LaunchTemplateName, 3, 128)
+		case "Version":
+			v.Version = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *FleetLaunchTemplateSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -5534,6 +5698,21 @@ func (v *GetSubnetCidrReservationsRequest) DecodeQuery(d *query.Decoder, n *quer
 		}
 	}
 	d.Require(v.SubnetId != nil, n, "SubnetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GroupIdentifier) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "GroupName":
+			v.GroupName = d.String(k)
+		case "GroupId":
+			v.GroupId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -5975,6 +6154,125 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "VCpuCount":
+			if e := new(VCpuCountRange); d.Given(e, k) {
+				v.VCpuCount = e
+			}
+		case "MemoryMiB":
+			if e := new(MemoryMiB); d.Given(e, k) {
+				v.MemoryMiB = e
+			}
+		case "CpuManufacturerSet":
+			v.CpuManufacturers = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesCpuManufacturer); e != nil {
+					v.CpuManufacturers = append(v.CpuManufacturers, *e)
+				}
+			}
+		case "MemoryGiBPerVCpu":
+			if e := new(MemoryGiBPerVCpu); d.Given(e, k) {
+				v.MemoryGiBPerVCpu = e
+			}
+		case "ExcludedInstanceTypeSet":
+			v.ExcludedInstanceTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ExcludedInstanceTypes = append(v.ExcludedInstanceTypes, *e)
+				}
+			}
+			d.Count(k, len(v.ExcludedInstanceTypes), 0, 400)
+		case "InstanceGenerationSet":
+			v.InstanceGenerations = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesInstanceGeneration); e != nil {
+					v.InstanceGenerations = append(v.InstanceGenerations, *e)
+				}
+			}
+		case "SpotMaxPricePercentageOverLowestPrice":
+			v.SpotMaxPricePercentageOverLowestPrice = d.Int(k, 32)
+		case "OnDemandMaxPricePercentageOverLowestPrice":
+			v.OnDemandMaxPricePercentageOverLowestPrice = d.Int(k, 32)
+		case "BareMetal":
+			v.BareMetal = d.Enum(k, valuesBareMetal)
+		case "BurstablePerformance":
+			v.BurstablePerformance = d.Enum(k, valuesBurstablePerformance)
+		case "RequireHibernateSupport":
+			v.RequireHibernateSupport = d.Bool(k)
+		case "NetworkInterfaceCount":
+			if e := new(NetworkInterfaceCount); d.Given(e, k) {
+				v.NetworkInterfaceCount = e
+			}
+		case "LocalStorage":
+			v.LocalStorage = d.Enum(k, valuesLocalStorage)
+		case "LocalStorageTypeSet":
+			v.LocalStorageTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesLocalStorageType); e != nil {
+					v.LocalStorageTypes = append(v.LocalStorageTypes, *e)
+				}
+			}
+		case "TotalLocalStorageGB":
+			if e := new(TotalLocalStorageGB); d.Given(e, k) {
+				v.TotalLocalStorageGB = e
+			}
+		case "BaselineEbsBandwidthMbps":
+			if e := new(BaselineEbsBandwidthMbps); d.Given(e, k) {
+				v.BaselineEbsBandwidthMbps = e
+			}
+		case "AcceleratorTypeSet":
+			v.AcceleratorTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesAcceleratorType); e != nil {
+					v.AcceleratorTypes = append(v.AcceleratorTypes, *e)
+				}
+			}
+		case "AcceleratorCount":
+			if e := new(AcceleratorCount); d.Given(e, k) {
+				v.AcceleratorCount = e
+			}
+		case "AcceleratorManufacturerSet":
+			v.AcceleratorManufacturers = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesAcceleratorManufacturer); e != nil {
+					v.AcceleratorManufacturers = append(v.AcceleratorManufacturers, *e)
+				}
+			}
+		case "AcceleratorNameSet":
+			v.AcceleratorNames = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesAcceleratorName); e != nil {
+					v.AcceleratorNames = append(v.AcceleratorNames, *e)
+				}
+			}
+		case "AcceleratorTotalMemoryMiB":
+			if e := new(AcceleratorTotalMemoryMiB); d.Given(e, k) {
+				v.AcceleratorTotalMemoryMiB = e
+			}
+		case "NetworkBandwidthGbps":
+			if e := new(NetworkBandwidthGbps); d.Given(e, k) {
+				v.NetworkBandwidthGbps = e
+			}
+		case "AllowedInstanceTypeSet":
+			v.AllowedInstanceTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AllowedInstanceTypes = append(v.AllowedInstanceTypes, *e)
+				}
+			}
+			d.Count(k, len(v.AllowedInstanceTypes), 0, 400)
+		case "MaxSpotPriceAsPercentageOfOptimalOnDemandPrice":
+			v.MaxSpotPriceAsPercentageOfOptimalOnDemandPrice = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6302,6 +6600,28 @@ func (v *LaunchTemplateCapacityReservationSpecificationRequest) DecodeQuery(d *q
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *LaunchTemplateConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LaunchTemplateSpecification":
+			if e := new(FleetLaunchTemplateSpecification); d.Given(e, k) {
+				v.LaunchTemplateSpecification = e
+			}
+		case "Overrides":
+			v.Overrides = []*LaunchTemplateOverrides{}
+			for _, k := range d.Items(k, "") {
+				e := new(LaunchTemplateOverrides)
+				e.DecodeQuery(d, k)
+				v.Overrides = append(v.Overrides, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LaunchTemplateCpuOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6552,6 +6872,33 @@ func (v *LaunchTemplateLicenseConfigurationRequest) DecodeQuery(d *query.Decoder
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *LaunchTemplateOverrides) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "SpotPrice":
+			v.SpotPrice = d.String(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "WeightedCapacity":
+			v.WeightedCapacity = d.Float(k)
+		case "Priority":
+			v.Priority = d.Float(k)
+		case "InstanceRequirements":
+			if e := new(InstanceRequirements); d.Given(e, k) {
+				v.InstanceRequirements = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LaunchTemplatePlacementRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6756,6 +7103,25 @@ func (v *ListVolumesInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *query.
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *LoadBalancersConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClassicLoadBalancersConfig":
+			if e := new(ClassicLoadBalancersConfig); d.Given(e, k) {
+				v.ClassicLoadBalancersConfig = e
+			}
+		case "TargetGroupsConfig":
+			if e := new(TargetGroupsConfig); d.Given(e, k) {
+				v.TargetGroupsConfig = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LockSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6783,6 +7149,21 @@ func (v *LockSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *MemoryGiBPerVCpu) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Float(k)
+		case "Max":
+			v.Max = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *MemoryGiBPerVCpuRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6791,6 +7172,21 @@ func (v *MemoryGiBPerVCpuRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Min = d.Float(k)
 		case "Max":
 			v.Max = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MemoryMiB) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -7428,6 +7824,35 @@ func (v *ModifySnapshotTierRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ModifySpotFleetRequestRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ExcessCapacityTerminationPolicy":
+			v.ExcessCapacityTerminationPolicy = d.String(k)
+		case "LaunchTemplateConfig":
+			v.LaunchTemplateConfigs = []*LaunchTemplateConfig{}
+			for _, k := range d.Items(k, "") {
+				e := new(LaunchTemplateConfig)
+				e.DecodeQuery(d, k)
+				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
+			}
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestId = d.String(k)
+		case "TargetCapacity":
+			v.TargetCapacity = d.Int(k, 32)
+		case "OnDemandTargetCapacity":
+			v.OnDemandTargetCapacity = d.Int(k, 32)
+		case "Context":
+			v.Context = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SpotFleetRequestId != nil, n, "SpotFleetRequestId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ModifySubnetAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7612,6 +8037,21 @@ func (v *MonitorInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *NetworkBandwidthGbps) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Float(k)
+		case "Max":
+			v.Max = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *NetworkBandwidthGbpsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7635,6 +8075,21 @@ func (v *NetworkInterfaceAttachmentChanges) DecodeQuery(d *query.Decoder, n *que
 			v.AttachmentId = d.String(k)
 		case "DeleteOnTermination":
 			v.DeleteOnTermination = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *NetworkInterfaceCount) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -8307,6 +8762,24 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *RequestSpotFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SpotFleetRequestConfig":
+			if e := new(SpotFleetRequestConfigData); d.Given(e, k) {
+				v.SpotFleetRequestConfig = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SpotFleetRequestConfig != nil, n, "SpotFleetRequestConfig")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *RequestSpotInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -8944,6 +9417,230 @@ func (v *SnapshotDiskContainer) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *SpotCapacityRebalance) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ReplacementStrategy":
+			v.ReplacementStrategy = d.Enum(k, valuesReplacementStrategy)
+		case "TerminationDelay":
+			v.TerminationDelay = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "GroupSet":
+			v.SecurityGroups = []*GroupIdentifier{}
+			for _, k := range d.Items(k, "") {
+				e := new(GroupIdentifier)
+				e.DecodeQuery(d, k)
+				v.SecurityGroups = append(v.SecurityGroups, e)
+			}
+		case "AddressingType":
+			v.AddressingType = d.String(k)
+		case "BlockDeviceMapping":
+			v.BlockDeviceMappings = []*BlockDeviceMapping{}
+			for _, k := range d.Items(k, "") {
+				e := new(BlockDeviceMapping)
+				e.DecodeQuery(d, k)
+				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
+			}
+		case "EbsOptimized":
+			v.EbsOptimized = d.Bool(k)
+		case "IamInstanceProfile":
+			if e := new(IamInstanceProfileSpecification); d.Given(e, k) {
+				v.IamInstanceProfile = e
+			}
+		case "ImageId":
+			v.ImageId = d.String(k)
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "KernelId":
+			v.KernelId = d.String(k)
+		case "KeyName":
+			v.KeyName = d.String(k)
+		case "Monitoring":
+			if e := new(SpotFleetMonitoring); d.Given(e, k) {
+				v.Monitoring = e
+			}
+		case "NetworkInterfaceSet":
+			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(InstanceNetworkInterfaceSpecification)
+				e.DecodeQuery(d, k)
+				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
+			}
+		case "Placement":
+			if e := new(SpotPlacement); d.Given(e, k) {
+				v.Placement = e
+			}
+		case "RamdiskId":
+			v.RamdiskId = d.String(k)
+		case "SpotPrice":
+			v.SpotPrice = d.String(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "UserData":
+			v.UserData = d.String(k)
+		case "WeightedCapacity":
+			v.WeightedCapacity = d.Float(k)
+		case "TagSpecificationSet":
+			v.TagSpecifications = []*SpotFleetTagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(SpotFleetTagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "InstanceRequirements":
+			if e := new(InstanceRequirements); d.Given(e, k) {
+				v.InstanceRequirements = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotFleetMonitoring) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotFleetRequestConfigData) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AllocationStrategy":
+			v.AllocationStrategy = d.Enum(k, valuesAllocationStrategy)
+		case "OnDemandAllocationStrategy":
+			v.OnDemandAllocationStrategy = d.Enum(k, valuesOnDemandAllocationStrategy)
+		case "SpotMaintenanceStrategies":
+			if e := new(SpotMaintenanceStrategies); d.Given(e, k) {
+				v.SpotMaintenanceStrategies = e
+			}
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "ExcessCapacityTerminationPolicy":
+			v.ExcessCapacityTerminationPolicy = d.String(k)
+		case "FulfilledCapacity":
+			v.FulfilledCapacity = d.Float(k)
+		case "OnDemandFulfilledCapacity":
+			v.OnDemandFulfilledCapacity = d.Float(k)
+		case "IamFleetRole":
+			v.IamFleetRole = d.String(k)
+		case "LaunchSpecifications":
+			v.LaunchSpecifications = []*SpotFleetLaunchSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(SpotFleetLaunchSpecification)
+				e.DecodeQuery(d, k)
+				v.LaunchSpecifications = append(v.LaunchSpecifications, e)
+			}
+		case "LaunchTemplateConfigs":
+			v.LaunchTemplateConfigs = []*LaunchTemplateConfig{}
+			for _, k := range d.Items(k, "") {
+				e := new(LaunchTemplateConfig)
+				e.DecodeQuery(d, k)
+				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
+			}
+		case "SpotPrice":
+			v.SpotPrice = d.String(k)
+		case "TargetCapacity":
+			v.TargetCapacity = d.Int(k, 32)
+		case "OnDemandTargetCapacity":
+			v.OnDemandTargetCapacity = d.Int(k, 32)
+		case "OnDemandMaxTotalPrice":
+			v.OnDemandMaxTotalPrice = d.String(k)
+		case "SpotMaxTotalPrice":
+			v.SpotMaxTotalPrice = d.String(k)
+		case "TerminateInstancesWithExpiration":
+			v.TerminateInstancesWithExpiration = d.Bool(k)
+		case "Type":
+			v.Type = d.Enum(k, valuesFleetType)
+		case "ValidFrom":
+			v.ValidFrom = d.Time(k)
+		case "ValidUntil":
+			v.ValidUntil = d.Time(k)
+		case "ReplaceUnhealthyInstances":
+			v.ReplaceUnhealthyInstances = d.Bool(k)
+		case "InstanceInterruptionBehavior":
+			v.InstanceInterruptionBehavior = d.Enum(k, valuesInstanceInterruptionBehavior)
+		case "LoadBalancersConfig":
+			if e := new(LoadBalancersConfig); d.Given(e, k) {
+				v.LoadBalancersConfig = e
+			}
+		case "InstancePoolsToUseCount":
+			v.InstancePoolsToUseCount = d.Int(k, 32)
+		case "Context":
+			v.Context = d.String(k)
+		case "TargetCapacityUnitType":
+			v.TargetCapacityUnitType = d.Enum(k, valuesTargetCapacityUnitType)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.IamFleetRole != nil, n, "IamFleetRole")
+	d.Require(v.TargetCapacity != nil, n, "TargetCapacity")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotFleetTagSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ResourceType":
+			v.ResourceType = d.Enum(k, valuesResourceType)
+		case "Tag":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SpotMaintenanceStrategies) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CapacityRebalance":
+			if e := new(SpotCapacityRebalance); d.Given(e, k) {
+				v.CapacityRebalance = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SpotMarketOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -9156,6 +9853,38 @@ func (v *TargetCapacitySpecificationRequest) DecodeQuery(d *query.Decoder, n *qu
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TargetGroup) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Arn":
+			v.Arn = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TargetGroupsConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TargetGroups":
+			v.TargetGroups = []*TargetGroup{}
+			for _, k := range d.Items(k, "") {
+				e := new(TargetGroup)
+				e.DecodeQuery(d, k)
+				v.TargetGroups = append(v.TargetGroups, e)
+			}
+			d.Count(k, len(v.TargetGroups), 1, 5)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -9169,6 +9898,21 @@ func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TotalLocalStorageGB) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Float(k)
+		case "Max":
+			v.Max = d.Float(k)
 		default:
 			d.Unknown(k)
 		}
@@ -9358,6 +10102,21 @@ func (v *UserIdGroupPair) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *VCpuCountRange) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Min":
+			v.Min = d.Int(k, 32)
+		case "Max":
+			v.Max = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *VCpuCountRangeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -9382,6 +10141,8 @@ var valuesAcceleratorType = []string{"gpu", "fpga", "inference"}
 var valuesAddressAttributeName = []string{"domain-name"}
 
 var valuesAffinity = []string{"default", "host"}
+
+var valuesAllocationStrategy = []string{"lowestPrice", "diversified", "capacityOptimized", "capacityOptimizedPrioritized", "priceCapacityOptimized"}
 
 var valuesAmdSevSnpSpecification = []string{"enabled", "disabled"}
 
@@ -9497,6 +10258,8 @@ var valuesNetworkInterfaceAttribute = []string{"description", "groupSet", "sourc
 
 var valuesNetworkInterfaceCreationType = []string{"efa", "branch", "trunk"}
 
+var valuesOnDemandAllocationStrategy = []string{"lowestPrice", "prioritized"}
+
 var valuesOperationType = []string{"add", "remove"}
 
 var valuesPermissionGroup = []string{"all"}
@@ -9504,6 +10267,8 @@ var valuesPermissionGroup = []string{"all"}
 var valuesPlacementStrategy = []string{"cluster", "spread", "partition"}
 
 var valuesProtocol = []string{"tcp", "udp"}
+
+var valuesReplacementStrategy = []string{"launch", "launch-before-terminate"}
 
 var valuesResourceType = []string{"capacity-reservation", "client-vpn-endpoint", "customer-gateway", "carrier-gateway", "coip-pool", "dedicated-host", "dhcp-options", "egress-only-internet-gateway", "elastic-ip", "elastic-gpu", "export-image-task", "export-instance-task", "fleet", "fpga-image", "host-reservation", "image", "import-image-task", "import-snapshot-task", "instance", "instance-event-window", "internet-gateway", "ipam", "ipam-pool", "ipam-scope", "ipv4pool-ec2", "ipv6pool-ec2", "key-pair", "launch-template", "local-gateway", "local-gateway-route-table", "local-gateway-virtual-interface", "local-gateway-virtual-interface-group", "local-gateway-route-table-vpc-association", "local-gateway-route-table-virtual-interface-group-association", "natgateway", "network-acl", "network-interface", "network-insights-analysis", "network-insights-path", "network-insights-access-scope", "network-insights-access-scope-analysis", "placement-group", "prefix-list", "replace-root-volume-task", "reserved-instances", "route-table", "security-group", "security-group-rule", "snapshot", "spot-fleet-request", "spot-instances-request", "subnet", "subnet-cidr-reservation", "traffic-mirror-filter", "traffic-mirror-session", "traffic-mirror-target", "transit-gateway", "transit-gateway-attachment", "transit-gateway-connect-peer", "transit-gateway-multicast-domain", "transit-gateway-policy-table", "transit-gateway-route-table", "transit-gateway-route-table-announcement", "volume", "vpc", "vpc-endpoint", "vpc-endpoint-connection", "vpc-endpoint-service", "vpc-endpoint-service-permission", "vpc-peering-connection", "vpn-connection", "vpn-gateway", "vpc-flow-log", "capacity-reservation-fleet", "traffic-mirror-filter-rule", "vpc-endpoint-connection-device-type", "verified-access-instance", "verified-access-group", "verified-access-endpoint", "verified-access-policy", "verified-access-trust-provider", "vpn-connection-device-type", "vpc-block-public-access-exclusion", "ipam-resource-discovery", "ipam-resource-discovery-association", "instance-connect-endpoint", "ipam-external-resource-verification-token"}
 
@@ -9548,156 +10313,174 @@ func (v *AcceptVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AcceptVpcPeeringConnectionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AcceptVpcPeeringConnectionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AllocateAddressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AllocateAddressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AllocateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AllocateHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AllocateHostsRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AllocateHostsRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssignPrivateIpAddressesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssignPrivateIpAddressesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateAddressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssociateAddressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssociateDhcpOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateDhcpOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateIamInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssociateIamInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateIamInstanceProfileRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateRouteTableRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssociateRouteTableRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateRouteTableRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AssociateVpcCidrBlockRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateVpcCidrBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachInternetGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachNetworkInterfaceRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachNetworkInterfaceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachNetworkInterfaceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachVolumeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachVolumeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AuthorizeSecurityGroupEgressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AuthorizeSecurityGroupEgressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AuthorizeSecurityGroupEgressRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AuthorizeSecurityGroupIngressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AuthorizeSecurityGroupIngressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AuthorizeSecurityGroupIngressRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelCapacityReservationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CancelCapacityReservationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelCapacityReservationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelExportTaskRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CancelExportTaskRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelExportTaskRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelImportTaskRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CancelImportTaskRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelImportTaskRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CancelSpotFleetRequestsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelSpotFleetRequestsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelSpotInstanceRequestsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CancelSpotInstanceRequestsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelSpotInstanceRequestsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CopyImageRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CopyImageRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CopyImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CopySnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CopySnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CopySnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateCapacityReservationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateCapacityReservationRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateCapacityReservationRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9706,32 +10489,32 @@ func (v *CreateDefaultSubnetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateDefaultSubnetRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateDefaultSubnetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateDefaultVpcRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateDefaultVpcRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateDefaultVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateDhcpOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateDhcpOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateEgressOnlyInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateEgressOnlyInternetGatewayRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateEgressOnlyInternetGatewayRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9740,32 +10523,32 @@ func (v *CreateFleetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateFleetRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateFleetRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateFlowLogsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateFlowLogsRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateFlowLogsRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateImageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateInstanceConnectEndpointRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateInstanceConnectEndpointRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateInstanceConnectEndpointRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9774,32 +10557,34 @@ func (v *CreateInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateInternetGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateKeyPairRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateKeyPairRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateKeyPairRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLaunchTemplateRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLaunchTemplateRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLaunchTemplateRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLaunchTemplateVersionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLaunchTemplateVersionRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLaunchTemplateVersionRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9808,8 +10593,8 @@ func (v *CreateManagedPrefixListRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateManagedPrefixListRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateManagedPrefixListRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9818,32 +10603,32 @@ func (v *CreateNatGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateNatGatewayRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateNatGatewayRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNetworkAclEntryRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateNetworkAclEntryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateNetworkAclEntryRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNetworkAclRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateNetworkAclRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateNetworkAclRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNetworkInsightsPathRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateNetworkInsightsPathRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateNetworkInsightsPathRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9852,24 +10637,26 @@ func (v *CreateNetworkInterfaceRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateNetworkInterfaceRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateNetworkInterfaceRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePlacementGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreatePlacementGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreatePlacementGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateReplaceRootVolumeTaskRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateReplaceRootVolumeTaskRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateReplaceRootVolumeTaskRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -9878,360 +10665,380 @@ func (v *CreateRouteRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateRouteRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateRouteTableRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateRouteTableRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateRouteTableRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSecurityGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateSecurityGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateSecurityGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateSnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSnapshotsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateSnapshotsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateSnapshotsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSubnetCidrReservationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateSubnetCidrReservationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateSubnetCidrReservationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSubnetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateSubnetRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateSubnetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateTagsRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateVolumeRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVolumeRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateVpcPeeringConnectionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVpcPeeringConnectionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpcRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateVpcRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteDhcpOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteDhcpOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteEgressOnlyInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteEgressOnlyInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteEgressOnlyInternetGatewayRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteFleetsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteFleetsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteFleetsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteFlowLogsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteFlowLogsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteFlowLogsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteInstanceConnectEndpointRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteInstanceConnectEndpointRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteInstanceConnectEndpointRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteInternetGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteKeyPairRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteKeyPairRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteKeyPairRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLaunchTemplateRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLaunchTemplateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLaunchTemplateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLaunchTemplateVersionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLaunchTemplateVersionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLaunchTemplateVersionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteManagedPrefixListRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteManagedPrefixListRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteManagedPrefixListRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNatGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNatGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNatGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNetworkAclEntryRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNetworkAclEntryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNetworkAclEntryRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNetworkAclRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNetworkAclRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNetworkAclRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNetworkInsightsAnalysisRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNetworkInsightsAnalysisRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNetworkInsightsAnalysisRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNetworkInsightsPathRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNetworkInsightsPathRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNetworkInsightsPathRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteNetworkInterfaceRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteNetworkInterfaceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNetworkInterfaceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeletePlacementGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeletePlacementGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeletePlacementGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRouteRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRouteRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRouteTableRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRouteTableRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRouteTableRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteSecurityGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteSecurityGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteSecurityGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteSnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteSubnetCidrReservationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteSubnetCidrReservationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteSubnetCidrReservationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteSubnetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteSubnetRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteSubnetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteTagsRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteVolumeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVolumeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteVpcPeeringConnectionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVpcPeeringConnectionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVpcRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteVpcRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeregisterImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeregisterImageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeregisterImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAccountAttributesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAccountAttributesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAccountAttributesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAddressesAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAddressesAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAddressesAttributeRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAddressesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAddressesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAddressesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAvailabilityZonesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAvailabilityZonesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAvailabilityZonesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeCapacityReservationsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeCapacityReservationsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeCapacityReservationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeDhcpOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeDhcpOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeEgressOnlyInternetGatewaysRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeEgressOnlyInternetGatewaysRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeEgressOnlyInternetGatewaysRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10240,62 +11047,64 @@ func (v *DescribeExportImageTasksRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeExportImageTasksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeExportImageTasksRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFastLaunchImagesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeFastLaunchImagesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeFastLaunchImagesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeFastSnapshotRestoresRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeFastSnapshotRestoresRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFleetInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeFleetInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeFleetInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFleetsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeFleetsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeFleetsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeFlowLogsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeFlowLogsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeFlowLogsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeHostsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeHostsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeIamInstanceProfileAssociationsRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeIamInstanceProfileAssociationsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeIamInstanceProfileAssociationsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10304,48 +11113,50 @@ func (v *DescribeImageAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeImageAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeImageAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeImagesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeImagesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeImagesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeImportImageTasksRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeImportImageTasksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeImportImageTasksRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeImportSnapshotTasksRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeImportSnapshotTasksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeImportSnapshotTasksRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceConnectEndpointsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceConnectEndpointsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceConnectEndpointsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10354,8 +11165,8 @@ func (v *DescribeInstanceCreditSpecificationsRequest) AsksDryRun() (asked, has b
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceCreditSpecificationsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceCreditSpecificationsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10364,128 +11175,138 @@ func (v *DescribeInstanceStatusRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceStatusRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceStatusRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceTopologyRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceTopologyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceTopologyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceTypeOfferingsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceTypeOfferingsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceTypeOfferingsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceTypesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceTypesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInternetGatewaysRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInternetGatewaysRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInternetGatewaysRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeKeyPairsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeKeyPairsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeKeyPairsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLaunchTemplateVersionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLaunchTemplateVersionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLaunchTemplateVersionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLaunchTemplatesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLaunchTemplatesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLaunchTemplatesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLockedSnapshotsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLockedSnapshotsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLockedSnapshotsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeManagedPrefixListsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeManagedPrefixListsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeManagedPrefixListsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeNatGatewaysRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNatGatewaysRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNatGatewaysRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeNetworkAclsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNetworkAclsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNetworkAclsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeNetworkInsightsAnalysesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNetworkInsightsAnalysesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNetworkInsightsAnalysesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeNetworkInsightsPathsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNetworkInsightsPathsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNetworkInsightsPathsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeNetworkInterfaceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNetworkInterfaceAttributeRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNetworkInterfaceAttributeRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10494,264 +11315,304 @@ func (v *DescribeNetworkInterfacesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeNetworkInterfacesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNetworkInterfacesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribePlacementGroupsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribePlacementGroupsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribePlacementGroupsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribePrefixListsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribePrefixListsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribePrefixListsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeRegionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeRegionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeRegionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeReplaceRootVolumeTasksRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeReplaceRootVolumeTasksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeReplaceRootVolumeTasksRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeRouteTablesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeRouteTablesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeRouteTablesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSecurityGroupReferencesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSecurityGroupReferencesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSecurityGroupReferencesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSecurityGroupRulesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSecurityGroupRulesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSecurityGroupRulesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSecurityGroupsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSecurityGroupsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSecurityGroupsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSnapshotAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSnapshotAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSnapshotAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSnapshotTierStatusRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSnapshotTierStatusRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSnapshotTierStatusRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSnapshotsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSnapshotsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSnapshotsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSpotFleetInstancesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotFleetInstancesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSpotFleetRequestsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotFleetRequestsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSpotInstanceRequestsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSpotInstanceRequestsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotInstanceRequestsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSpotPriceHistoryRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSpotPriceHistoryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSpotPriceHistoryRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeStaleSecurityGroupsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeStaleSecurityGroupsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeStaleSecurityGroupsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSubnetsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSubnetsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSubnetsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTagsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumeAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVolumeAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVolumeAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumeStatusRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVolumeStatusRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVolumeStatusRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumesModificationsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVolumesModificationsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVolumesModificationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVolumesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVolumesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVpcAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVpcAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVpcPeeringConnectionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVpcPeeringConnectionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcPeeringConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVpcsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeVpcsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachInternetGatewayRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachInternetGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachNetworkInterfaceRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachNetworkInterfaceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachNetworkInterfaceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachVolumeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachVolumeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableAllowedImagesSettingsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableEbsEncryptionByDefaultRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableEbsEncryptionByDefaultRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableEbsEncryptionByDefaultRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableFastLaunchRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableFastLaunchRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableFastLaunchRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableFastSnapshotRestoresRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableFastSnapshotRestoresRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableImageDeprecationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableImageDeprecationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableImageDeprecationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableImageDeregistrationProtectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableImageDeregistrationProtectionRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableImageDeregistrationProtectionRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10760,24 +11621,26 @@ func (v *DisableImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableImageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableSerialConsoleAccessRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableSerialConsoleAccessRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableSerialConsoleAccessRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableSnapshotBlockPublicAccessRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableSnapshotBlockPublicAccessRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableSnapshotBlockPublicAccessRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10786,76 +11649,84 @@ func (v *DisassociateAddressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisassociateAddressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisassociateIamInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisassociateIamInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateIamInstanceProfileRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisassociateRouteTableRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisassociateRouteTableRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateRouteTableRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisassociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisassociateVpcCidrBlockRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateVpcCidrBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableAllowedImagesSettingsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableEbsEncryptionByDefaultRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableEbsEncryptionByDefaultRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableEbsEncryptionByDefaultRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableFastLaunchRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableFastLaunchRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableFastLaunchRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableFastSnapshotRestoresRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableFastSnapshotRestoresRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableFastSnapshotRestoresRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableImageDeprecationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableImageDeprecationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableImageDeprecationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableImageDeregistrationProtectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableImageDeregistrationProtectionRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableImageDeregistrationProtectionRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10864,104 +11735,110 @@ func (v *EnableImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableImageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableSerialConsoleAccessRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableSerialConsoleAccessRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableSerialConsoleAccessRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableSnapshotBlockPublicAccessRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableSnapshotBlockPublicAccessRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableSnapshotBlockPublicAccessRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableVolumeIORequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableVolumeIORequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableVolumeIORequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ExportImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ExportImageRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ExportImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAllowedImagesSettingsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAllowedImagesSettingsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCapacityReservationUsageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetCapacityReservationUsageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetCapacityReservationUsageRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetConsoleOutputRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetConsoleOutputRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetConsoleOutputRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetConsoleScreenshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetConsoleScreenshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetConsoleScreenshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetEbsDefaultKmsKeyIdRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetEbsDefaultKmsKeyIdRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetEbsEncryptionByDefaultRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetEbsEncryptionByDefaultRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetEbsEncryptionByDefaultRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetInstanceMetadataDefaultsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetInstanceMetadataDefaultsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetInstanceMetadataDefaultsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetInstanceTypesFromInstanceRequirementsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetInstanceTypesFromInstanceRequirementsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetInstanceTypesFromInstanceRequirementsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10970,24 +11847,24 @@ func (v *GetInstanceUefiDataRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetInstanceUefiDataRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetInstanceUefiDataRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetLaunchTemplateDataRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetLaunchTemplateDataRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetLaunchTemplateDataRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetManagedPrefixListAssociationsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetManagedPrefixListAssociationsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetManagedPrefixListAssociationsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -10996,40 +11873,44 @@ func (v *GetManagedPrefixListEntriesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetManagedPrefixListEntriesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetManagedPrefixListEntriesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetPasswordDataRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetPasswordDataRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetPasswordDataRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetSecurityGroupsForVpcRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetSecurityGroupsForVpcRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetSecurityGroupsForVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetSerialConsoleAccessStatusRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetSerialConsoleAccessStatusRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetSerialConsoleAccessStatusRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetSnapshotBlockPublicAccessStateRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetSnapshotBlockPublicAccessStateRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetSnapshotBlockPublicAccessStateRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11038,126 +11919,126 @@ func (v *GetSubnetCidrReservationsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetSubnetCidrReservationsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetSubnetCidrReservationsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ImportImageRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportKeyPairRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ImportKeyPairRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportKeyPairRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ImportSnapshotRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportSnapshotRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListImagesInRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListImagesInRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListImagesInRecycleBinRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListSnapshotsInRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListSnapshotsInRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListSnapshotsInRecycleBinRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListVolumesInRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListVolumesInRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListVolumesInRecycleBinRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LockSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *LockSnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *LockSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyAddressAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyAddressAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyAddressAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyCapacityReservationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyCapacityReservationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyCapacityReservationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyEbsDefaultKmsKeyIdRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyEbsDefaultKmsKeyIdRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyFleetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyFleetRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyFleetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyHostsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyHostsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyImageAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyImageAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyImageAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyInstanceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyInstanceCapacityReservationAttributesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceCapacityReservationAttributesRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceCapacityReservationAttributesRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11166,8 +12047,8 @@ func (v *ModifyInstanceCreditSpecificationRequest) AsksDryRun() (asked, has bool
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceCreditSpecificationRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceCreditSpecificationRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -11176,8 +12057,8 @@ func (v *ModifyInstanceMaintenanceOptionsRequest) AsksDryRun() (asked, has bool)
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceMaintenanceOptionsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceMaintenanceOptionsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11186,114 +12067,130 @@ func (v *ModifyInstanceMetadataDefaultsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceMetadataDefaultsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceMetadataDefaultsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyInstanceMetadataOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstanceMetadataOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceMetadataOptionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyInstancePlacementRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyInstancePlacementRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstancePlacementRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyLaunchTemplateRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyLaunchTemplateRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyLaunchTemplateRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyManagedPrefixListRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyManagedPrefixListRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyManagedPrefixListRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyNetworkInterfaceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyNetworkInterfaceAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyNetworkInterfaceAttributeRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyPrivateDnsNameOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyPrivateDnsNameOptionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyPrivateDnsNameOptionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifySecurityGroupRulesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifySecurityGroupRulesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifySecurityGroupRulesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifySnapshotAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifySnapshotAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifySnapshotAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifySnapshotTierRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifySnapshotTierRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifySnapshotTierRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifySpotFleetRequestRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifySpotFleetRequestRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifySubnetAttributeRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifySubnetAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifySubnetAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVolumeAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyVolumeAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVolumeAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyVolumeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVolumeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVpcAttributeRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyVpcAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpcAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVpcPeeringConnectionOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyVpcPeeringConnectionOptionsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpcPeeringConnectionOptionsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11302,62 +12199,64 @@ func (v *ModifyVpcTenancyRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyVpcTenancyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpcTenancyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *MonitorInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *MonitorInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *MonitorInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RebootInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RebootInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RebootInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RegisterImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RegisterImageRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RegisterImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RejectVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RejectVpcPeeringConnectionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RejectVpcPeeringConnectionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReleaseAddressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReleaseAddressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReleaseAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReleaseHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReleaseHostsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReleaseHostsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReplaceIamInstanceProfileAssociationRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceIamInstanceProfileAssociationRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceIamInstanceProfileAssociationRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11366,8 +12265,8 @@ func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) AsksDryRun() (asked
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11376,160 +12275,186 @@ func (v *ReplaceNetworkAclAssociationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceNetworkAclAssociationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceNetworkAclAssociationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReplaceNetworkAclEntryRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceNetworkAclEntryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceNetworkAclEntryRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReplaceRouteRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceRouteRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ReplaceRouteTableAssociationRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ReplaceRouteTableAssociationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ReplaceRouteTableAssociationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RequestSpotFleetRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RequestSpotFleetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RequestSpotInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RequestSpotInstancesRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RequestSpotInstancesRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetAddressAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResetAddressAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResetAddressAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResetEbsDefaultKmsKeyIdRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResetEbsDefaultKmsKeyIdRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetInstanceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResetInstanceAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResetInstanceAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetNetworkInterfaceAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResetNetworkInterfaceAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResetNetworkInterfaceAttributeRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResetSnapshotAttributeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResetSnapshotAttributeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResetSnapshotAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RestoreImageFromRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RestoreImageFromRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RestoreImageFromRecycleBinRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RestoreManagedPrefixListVersionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RestoreManagedPrefixListVersionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RestoreManagedPrefixListVersionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RestoreSnapshotFromRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RestoreSnapshotFromRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RestoreSnapshotFromRecycleBinRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RestoreSnapshotTierRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RestoreSnapshotTierRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RestoreSnapshotTierRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RestoreVolumeFromRecycleBinRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RestoreVolumeFromRecycleBinRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RestoreVolumeFromRecycleBinRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RevokeSecurityGroupEgressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RevokeSecurityGroupEgressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RevokeSecurityGroupEgressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RevokeSecurityGroupIngressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RevokeSecurityGroupIngressRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RevokeSecurityGroupIngressRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RunInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RunInstancesRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RunInstancesRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StartInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartNetworkInsightsAnalysisRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StartNetworkInsightsAnalysisRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartNetworkInsightsAnalysisRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
 }
 
@@ -11538,46 +12463,48 @@ func (v *StopInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StopInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StopInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TerminateInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TerminateInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TerminateInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnassignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UnassignPrivateIpAddressesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UnassignPrivateIpAddressesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnlockSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UnlockSnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UnlockSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnmonitorInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UnmonitorInstancesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UnmonitorInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateSecurityGroupRuleDescriptionsEgressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateSecurityGroupRuleDescriptionsEgressRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateSecurityGroupRuleDescriptionsEgressRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -11586,7 +12513,7 @@ func (v *UpdateSecurityGroupRuleDescriptionsIngressRequest) AsksDryRun() (asked,
 	return v.DryRun != nil && *v.DryRun, true
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateSecurityGroupRuleDescriptionsIngressRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateSecurityGroupRuleDescriptionsIngressRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }

@@ -634,6 +634,67 @@ func (v *CancelImportTaskResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CancelSpotFleetRequestsError) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CancelSpotFleetRequestsErrorItem) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Error != nil {
+		b = append(b, "<error>"...)
+		b = v.Error.AppendXML(b)
+		b = append(b, "</error>"...)
+	}
+	b = xmlenc.String(b, "<spotFleetRequestId>", v.SpotFleetRequestId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CancelSpotFleetRequestsResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SuccessfulFleetRequests != nil {
+		b = append(b, "<successfulFleetRequestSet>"...)
+		for _, e := range v.SuccessfulFleetRequests {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</successfulFleetRequestSet>"...)
+	}
+	if v.UnsuccessfulFleetRequests != nil {
+		b = append(b, "<unsuccessfulFleetRequestSet>"...)
+		for _, e := range v.UnsuccessfulFleetRequests {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsuccessfulFleetRequestSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CancelSpotFleetRequestsSuccessItem) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<currentSpotFleetRequestState>", v.CurrentSpotFleetRequestState)
+	b = xmlenc.String(b, "<previousSpotFleetRequestState>", v.PreviousSpotFleetRequestState)
+	b = xmlenc.String(b, "<spotFleetRequestId>", v.SpotFleetRequestId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CancelSpotInstanceRequestsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -757,6 +818,32 @@ func (v *CidrBlock) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<cidrBlock>", v.CidrBlock)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClassicLoadBalancer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<name>", v.Name)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClassicLoadBalancersConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ClassicLoadBalancers != nil {
+		b = append(b, "<classicLoadBalancers>"...)
+		for _, e := range v.ClassicLoadBalancers {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</classicLoadBalancers>"...)
+	}
 	return b
 }
 
@@ -2542,6 +2629,43 @@ func (v *DescribeSnapshotsResult) AppendXML(b []byte) []byte {
 		b = append(b, "</snapshotSet>"...)
 	}
 	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeSpotFleetInstancesResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ActiveInstances != nil {
+		b = append(b, "<activeInstanceSet>"...)
+		for _, e := range v.ActiveInstances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</activeInstanceSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	b = xmlenc.String(b, "<spotFleetRequestId>", v.SpotFleetRequestId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeSpotFleetRequestsResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	if v.SpotFleetRequestConfigs != nil {
+		b = append(b, "<spotFleetRequestConfigSet>"...)
+		for _, e := range v.SpotFleetRequestConfigs {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</spotFleetRequestConfigSet>"...)
+	}
 	return b
 }
 
@@ -6337,6 +6461,28 @@ func (v *LaunchTemplateCapacityReservationSpecificationResponse) AppendXML(b []b
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *LaunchTemplateConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LaunchTemplateSpecification != nil {
+		b = append(b, "<launchTemplateSpecification>"...)
+		b = v.LaunchTemplateSpecification.AppendXML(b)
+		b = append(b, "</launchTemplateSpecification>"...)
+	}
+	if v.Overrides != nil {
+		b = append(b, "<overrides>"...)
+		for _, e := range v.Overrides {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</overrides>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *LaunchTemplateCpuOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -6547,6 +6693,25 @@ func (v *LaunchTemplateLicenseConfiguration) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *LaunchTemplateOverrides) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Float(b, "<weightedCapacity>", v.WeightedCapacity)
+	b = xmlenc.Float(b, "<priority>", v.Priority)
+	if v.InstanceRequirements != nil {
+		b = append(b, "<instanceRequirements>"...)
+		b = v.InstanceRequirements.AppendXML(b)
+		b = append(b, "</instanceRequirements>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *LaunchTemplatePlacement) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -6694,6 +6859,24 @@ func (v *ListVolumesInRecycleBinResult) AppendXML(b []byte) []byte {
 		b = append(b, "</volumeSet>"...)
 	}
 	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *LoadBalancersConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ClassicLoadBalancersConfig != nil {
+		b = append(b, "<classicLoadBalancersConfig>"...)
+		b = v.ClassicLoadBalancersConfig.AppendXML(b)
+		b = append(b, "</classicLoadBalancersConfig>"...)
+	}
+	if v.TargetGroupsConfig != nil {
+		b = append(b, "<targetGroupsConfig>"...)
+		b = v.TargetGroupsConfig.AppendXML(b)
+		b = append(b, "</targetGroupsConfig>"...)
+	}
 	return b
 }
 
@@ -7020,6 +7203,15 @@ func (v *ModifySnapshotTierResult) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	b = xmlenc.Time(b, "<tieringStartTime>", v.TieringStartTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifySpotFleetRequestResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
 	return b
 }
 
@@ -8149,6 +8341,15 @@ func (v *ReplaceRouteTableAssociationResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *RequestSpotFleetResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<spotFleetRequestId>", v.SpotFleetRequestId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *RequestSpotInstancesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8885,6 +9086,210 @@ func (v *SnapshotTierStatus) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *SpotCapacityRebalance) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<replacementStrategy>", v.ReplacementStrategy)
+	b = xmlenc.Int(b, "<terminationDelay>", v.TerminationDelay)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotFleetLaunchSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SecurityGroups != nil {
+		b = append(b, "<groupSet>"...)
+		for _, e := range v.SecurityGroups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groupSet>"...)
+	}
+	b = xmlenc.String(b, "<addressingType>", v.AddressingType)
+	if v.BlockDeviceMappings != nil {
+		b = append(b, "<blockDeviceMapping>"...)
+		for _, e := range v.BlockDeviceMappings {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</blockDeviceMapping>"...)
+	}
+	b = xmlenc.Bool(b, "<ebsOptimized>", v.EbsOptimized)
+	if v.IamInstanceProfile != nil {
+		b = append(b, "<iamInstanceProfile>"...)
+		b = v.IamInstanceProfile.AppendXML(b)
+		b = append(b, "</iamInstanceProfile>"...)
+	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<kernelId>", v.KernelId)
+	b = xmlenc.String(b, "<keyName>", v.KeyName)
+	if v.Monitoring != nil {
+		b = append(b, "<monitoring>"...)
+		b = v.Monitoring.AppendXML(b)
+		b = append(b, "</monitoring>"...)
+	}
+	if v.NetworkInterfaces != nil {
+		b = append(b, "<networkInterfaceSet>"...)
+		for _, e := range v.NetworkInterfaces {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</networkInterfaceSet>"...)
+	}
+	if v.Placement != nil {
+		b = append(b, "<placement>"...)
+		b = v.Placement.AppendXML(b)
+		b = append(b, "</placement>"...)
+	}
+	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
+	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<userData>", v.UserData)
+	b = xmlenc.Float(b, "<weightedCapacity>", v.WeightedCapacity)
+	if v.TagSpecifications != nil {
+		b = append(b, "<tagSpecificationSet>"...)
+		for _, e := range v.TagSpecifications {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSpecificationSet>"...)
+	}
+	if v.InstanceRequirements != nil {
+		b = append(b, "<instanceRequirements>"...)
+		b = v.InstanceRequirements.AppendXML(b)
+		b = append(b, "</instanceRequirements>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotFleetMonitoring) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotFleetRequestConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<activityStatus>", v.ActivityStatus)
+	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	if v.SpotFleetRequestConfig != nil {
+		b = append(b, "<spotFleetRequestConfig>"...)
+		b = v.SpotFleetRequestConfig.AppendXML(b)
+		b = append(b, "</spotFleetRequestConfig>"...)
+	}
+	b = xmlenc.String(b, "<spotFleetRequestId>", v.SpotFleetRequestId)
+	b = xmlenc.String(b, "<spotFleetRequestState>", v.SpotFleetRequestState)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotFleetRequestConfigData) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allocationStrategy>", v.AllocationStrategy)
+	b = xmlenc.String(b, "<onDemandAllocationStrategy>", v.OnDemandAllocationStrategy)
+	if v.SpotMaintenanceStrategies != nil {
+		b = append(b, "<spotMaintenanceStrategies>"...)
+		b = v.SpotMaintenanceStrategies.AppendXML(b)
+		b = append(b, "</spotMaintenanceStrategies>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	b = xmlenc.String(b, "<excessCapacityTerminationPolicy>", v.ExcessCapacityTerminationPolicy)
+	b = xmlenc.Float(b, "<fulfilledCapacity>", v.FulfilledCapacity)
+	b = xmlenc.Float(b, "<onDemandFulfilledCapacity>", v.OnDemandFulfilledCapacity)
+	b = xmlenc.String(b, "<iamFleetRole>", v.IamFleetRole)
+	if v.LaunchSpecifications != nil {
+		b = append(b, "<launchSpecifications>"...)
+		for _, e := range v.LaunchSpecifications {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</launchSpecifications>"...)
+	}
+	if v.LaunchTemplateConfigs != nil {
+		b = append(b, "<launchTemplateConfigs>"...)
+		for _, e := range v.LaunchTemplateConfigs {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</launchTemplateConfigs>"...)
+	}
+	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
+	b = xmlenc.Int(b, "<targetCapacity>", v.TargetCapacity)
+	b = xmlenc.Int(b, "<onDemandTargetCapacity>", v.OnDemandTargetCapacity)
+	b = xmlenc.String(b, "<onDemandMaxTotalPrice>", v.OnDemandMaxTotalPrice)
+	b = xmlenc.String(b, "<spotMaxTotalPrice>", v.SpotMaxTotalPrice)
+	b = xmlenc.Bool(b, "<terminateInstancesWithExpiration>", v.TerminateInstancesWithExpiration)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.Time(b, "<validFrom>", v.ValidFrom)
+	b = xmlenc.Time(b, "<validUntil>", v.ValidUntil)
+	b = xmlenc.Bool(b, "<replaceUnhealthyInstances>", v.ReplaceUnhealthyInstances)
+	b = xmlenc.String(b, "<instanceInterruptionBehavior>", v.InstanceInterruptionBehavior)
+	if v.LoadBalancersConfig != nil {
+		b = append(b, "<loadBalancersConfig>"...)
+		b = v.LoadBalancersConfig.AppendXML(b)
+		b = append(b, "</loadBalancersConfig>"...)
+	}
+	b = xmlenc.Int(b, "<instancePoolsToUseCount>", v.InstancePoolsToUseCount)
+	b = xmlenc.String(b, "<context>", v.Context)
+	b = xmlenc.String(b, "<targetCapacityUnitType>", v.TargetCapacityUnitType)
+	if v.TagSpecifications != nil {
+		b = append(b, "<TagSpecification>"...)
+		for _, e := range v.TagSpecifications {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</TagSpecification>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotFleetTagSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.Tags != nil {
+		b = append(b, "<tag>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tag>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *SpotInstanceRequest) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8949,6 +9354,19 @@ func (v *SpotInstanceStatus) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<code>", v.Code)
 	b = xmlenc.String(b, "<message>", v.Message)
 	b = xmlenc.Time(b, "<updateTime>", v.UpdateTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SpotMaintenanceStrategies) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.CapacityRebalance != nil {
+		b = append(b, "<capacityRebalance>"...)
+		b = v.CapacityRebalance.AppendXML(b)
+		b = append(b, "</capacityRebalance>"...)
+	}
 	return b
 }
 
@@ -9246,6 +9664,24 @@ func (v *TagDescription) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *TagSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.Tags != nil {
+		b = append(b, "<Tag>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</Tag>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *TargetCapacitySpecification) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -9255,6 +9691,32 @@ func (v *TargetCapacitySpecification) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<spotTargetCapacity>", v.SpotTargetCapacity)
 	b = xmlenc.String(b, "<defaultTargetCapacityType>", v.DefaultTargetCapacityType)
 	b = xmlenc.String(b, "<targetCapacityUnitType>", v.TargetCapacityUnitType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TargetGroup) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<arn>", v.Arn)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TargetGroupsConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TargetGroups != nil {
+		b = append(b, "<targetGroups>"...)
+		for _, e := range v.TargetGroups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</targetGroups>"...)
+	}
 	return b
 }
 

@@ -900,6 +900,11 @@ var Generated = []string{
 	"CreateFleet",
 	"DescribeFleets",
 	"DescribeFleetInstances",
+	"RequestSpotFleet",
+	"ModifySpotFleetRequest",
+	"CancelSpotFleetRequests",
+	"DescribeSpotFleetRequests",
+	"DescribeSpotFleetInstances",
 	"ModifyFleet",
 	"DeleteFleets",
 }
@@ -1159,6 +1164,11 @@ var Minimal = map[string]string{
 	"CreateFleet":                                 "LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId=x&TargetCapacitySpecification.TotalTargetCapacity=1",
 	"DescribeFleets":                              "",
 	"DescribeFleetInstances":                      "FleetId=x",
+	"RequestSpotFleet":                            "SpotFleetRequestConfig.IamFleetRole=x&SpotFleetRequestConfig.TargetCapacity=1",
+	"ModifySpotFleetRequest":                      "SpotFleetRequestId=x",
+	"CancelSpotFleetRequests":                     "SpotFleetRequestId.1=x&TerminateInstances=true",
+	"DescribeSpotFleetRequests":                   "",
+	"DescribeSpotFleetInstances":                  "SpotFleetRequestId=x",
 	"ModifyFleet":                                 "FleetId=x",
 	"DeleteFleets":                                "FleetId.1=x&TerminateInstances=true",
 }

@@ -758,6 +758,21 @@ var table = wiretest.Table{
 	"DescribeFleetInstances": func() (query.Decodable, protocol.Output) {
 		return new(gen.DescribeFleetInstancesRequest), new(gen.DescribeFleetInstancesResult)
 	},
+	"RequestSpotFleet": func() (query.Decodable, protocol.Output) {
+		return new(gen.RequestSpotFleetRequest), new(gen.RequestSpotFleetResponse)
+	},
+	"ModifySpotFleetRequest": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifySpotFleetRequestRequest), new(gen.ModifySpotFleetRequestResponse)
+	},
+	"CancelSpotFleetRequests": func() (query.Decodable, protocol.Output) {
+		return new(gen.CancelSpotFleetRequestsRequest), new(gen.CancelSpotFleetRequestsResponse)
+	},
+	"DescribeSpotFleetRequests": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeSpotFleetRequestsRequest), new(gen.DescribeSpotFleetRequestsResponse)
+	},
+	"DescribeSpotFleetInstances": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeSpotFleetInstancesRequest), new(gen.DescribeSpotFleetInstancesResponse)
+	},
 	"ModifyFleet": func() (query.Decodable, protocol.Output) {
 		return new(gen.ModifyFleetRequest), new(gen.ModifyFleetResult)
 	},

@@ -484,6 +484,38 @@ type CancelImportTaskResult struct {
 	State         *string `xml:"state"`
 }
 
+// CancelSpotFleetRequestsError is the structure of that name in the model.
+type CancelSpotFleetRequestsError struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// CancelSpotFleetRequestsErrorItem is the structure of that name in the model.
+type CancelSpotFleetRequestsErrorItem struct {
+	Error              *CancelSpotFleetRequestsError `xml:"error"`
+	SpotFleetRequestId *string                       `xml:"spotFleetRequestId"`
+}
+
+// CancelSpotFleetRequestsRequest is the structure of that name in the model.
+type CancelSpotFleetRequestsRequest struct {
+	DryRun              *bool
+	SpotFleetRequestIds []string
+	TerminateInstances  *bool
+}
+
+// CancelSpotFleetRequestsResponse is the structure of that name in the model.
+type CancelSpotFleetRequestsResponse struct {
+	SuccessfulFleetRequests   []*CancelSpotFleetRequestsSuccessItem `xml:"successfulFleetRequestSet>item"`
+	UnsuccessfulFleetRequests []*CancelSpotFleetRequestsErrorItem   `xml:"unsuccessfulFleetRequestSet>item"`
+}
+
+// CancelSpotFleetRequestsSuccessItem is the structure of that name in the model.
+type CancelSpotFleetRequestsSuccessItem struct {
+	CurrentSpotFleetRequestState  *string `xml:"currentSpotFleetRequestState"`
+	PreviousSpotFleetRequestState *string `xml:"previousSpotFleetRequestState"`
+	SpotFleetRequestId            *string `xml:"spotFleetRequestId"`
+}
+
 // CancelSpotInstanceRequestsRequest is the structure of that name in the model.
 type CancelSpotInstanceRequestsRequest struct {
 	DryRun                 *bool
@@ -572,6 +604,16 @@ type CapacityReservationTargetResponse struct {
 // CidrBlock is the structure of that name in the model.
 type CidrBlock struct {
 	CidrBlock *string `xml:"cidrBlock"`
+}
+
+// ClassicLoadBalancer is the structure of that name in the model.
+type ClassicLoadBalancer struct {
+	Name *string `xml:"name"`
+}
+
+// ClassicLoadBalancersConfig is the structure of that name in the model.
+type ClassicLoadBalancersConfig struct {
+	ClassicLoadBalancers []*ClassicLoadBalancer `xml:"classicLoadBalancers>item"`
 }
 
 // ClientData is the structure of that name in the model.
@@ -2313,6 +2355,35 @@ type DescribeSnapshotsRequest struct {
 type DescribeSnapshotsResult struct {
 	Snapshots []*Snapshot `xml:"snapshotSet>item"`
 	NextToken *string     `xml:"nextToken"`
+}
+
+// DescribeSpotFleetInstancesRequest is the structure of that name in the model.
+type DescribeSpotFleetInstancesRequest struct {
+	DryRun             *bool
+	MaxResults         *int64
+	NextToken          *string
+	SpotFleetRequestId *string
+}
+
+// DescribeSpotFleetInstancesResponse is the structure of that name in the model.
+type DescribeSpotFleetInstancesResponse struct {
+	ActiveInstances    []*ActiveInstance `xml:"activeInstanceSet>item"`
+	NextToken          *string           `xml:"nextToken"`
+	SpotFleetRequestId *string           `xml:"spotFleetRequestId"`
+}
+
+// DescribeSpotFleetRequestsRequest is the structure of that name in the model.
+type DescribeSpotFleetRequestsRequest struct {
+	DryRun              *bool
+	MaxResults          *int64
+	NextToken           *string
+	SpotFleetRequestIds []string
+}
+
+// DescribeSpotFleetRequestsResponse is the structure of that name in the model.
+type DescribeSpotFleetRequestsResponse struct {
+	NextToken               *string                   `xml:"nextToken"`
+	SpotFleetRequestConfigs []*SpotFleetRequestConfig `xml:"spotFleetRequestConfigSet>item"`
 }
 
 // DescribeSpotInstanceRequestsRequest is the structure of that name in the model.
@@ -4508,6 +4579,12 @@ type LaunchTemplateCapacityReservationSpecificationResponse struct {
 	CapacityReservationTarget     *CapacityReservationTargetResponse `xml:"capacityReservationTarget"`
 }
 
+// LaunchTemplateConfig is the structure of that name in the model.
+type LaunchTemplateConfig struct {
+	LaunchTemplateSpecification *FleetLaunchTemplateSpecification `xml:"launchTemplateSpecification"`
+	Overrides                   []*LaunchTemplateOverrides        `xml:"overrides>item"`
+}
+
 // LaunchTemplateCpuOptions is the structure of that name in the model.
 type LaunchTemplateCpuOptions struct {
 	CoreCount      *int64  `xml:"coreCount"`
@@ -4704,6 +4781,17 @@ type LaunchTemplateLicenseConfigurationRequest struct {
 	LicenseConfigurationArn *string
 }
 
+// LaunchTemplateOverrides is the structure of that name in the model.
+type LaunchTemplateOverrides struct {
+	InstanceType         *string               `xml:"instanceType"`
+	SpotPrice            *string               `xml:"spotPrice"`
+	SubnetId             *string               `xml:"subnetId"`
+	AvailabilityZone     *string               `xml:"availabilityZone"`
+	WeightedCapacity     *float64              `xml:"weightedCapacity"`
+	Priority             *float64              `xml:"priority"`
+	InstanceRequirements *InstanceRequirements `xml:"instanceRequirements"`
+}
+
 // LaunchTemplatePlacement is the structure of that name in the model.
 type LaunchTemplatePlacement struct {
 	AvailabilityZone     *string `xml:"availabilityZone"`
@@ -4853,6 +4941,12 @@ type ListVolumesInRecycleBinRequest struct {
 type ListVolumesInRecycleBinResult struct {
 	Volumes   []*VolumeRecycleBinInfo `xml:"volumeSet>item"`
 	NextToken *string                 `xml:"nextToken"`
+}
+
+// LoadBalancersConfig is the structure of that name in the model.
+type LoadBalancersConfig struct {
+	ClassicLoadBalancersConfig *ClassicLoadBalancersConfig `xml:"classicLoadBalancersConfig"`
+	TargetGroupsConfig         *TargetGroupsConfig         `xml:"targetGroupsConfig"`
 }
 
 // LockSnapshotRequest is the structure of that name in the model.
@@ -5238,6 +5332,21 @@ type ModifySnapshotTierRequest struct {
 type ModifySnapshotTierResult struct {
 	SnapshotId       *string    `xml:"snapshotId"`
 	TieringStartTime *time.Time `xml:"tieringStartTime"`
+}
+
+// ModifySpotFleetRequestRequest is the structure of that name in the model.
+type ModifySpotFleetRequestRequest struct {
+	ExcessCapacityTerminationPolicy *string
+	LaunchTemplateConfigs           []*LaunchTemplateConfig
+	SpotFleetRequestId              *string
+	TargetCapacity                  *int64
+	OnDemandTargetCapacity          *int64
+	Context                         *string
+}
+
+// ModifySpotFleetRequestResponse is the structure of that name in the model.
+type ModifySpotFleetRequestResponse struct {
+	Return *bool `xml:"return"`
 }
 
 // ModifySubnetAttributeRequest is the structure of that name in the model.
@@ -6007,6 +6116,17 @@ type RequestLaunchTemplateData struct {
 	DisableApiStop                    *bool
 }
 
+// RequestSpotFleetRequest is the structure of that name in the model.
+type RequestSpotFleetRequest struct {
+	DryRun                 *bool
+	SpotFleetRequestConfig *SpotFleetRequestConfigData
+}
+
+// RequestSpotFleetResponse is the structure of that name in the model.
+type RequestSpotFleetResponse struct {
+	SpotFleetRequestId *string `xml:"spotFleetRequestId"`
+}
+
 // RequestSpotInstancesRequest is the structure of that name in the model.
 type RequestSpotInstancesRequest struct {
 	AvailabilityZoneGroup        *string
@@ -6543,6 +6663,86 @@ type SnapshotTierStatus struct {
 	RestoreExpiryTime                *time.Time `xml:"restoreExpiryTime"`
 }
 
+// SpotCapacityRebalance is the structure of that name in the model.
+type SpotCapacityRebalance struct {
+	ReplacementStrategy *string `xml:"replacementStrategy"`
+	TerminationDelay    *int64  `xml:"terminationDelay"`
+}
+
+// SpotFleetLaunchSpecification is the structure of that name in the model.
+type SpotFleetLaunchSpecification struct {
+	SecurityGroups       []*GroupIdentifier                       `xml:"groupSet>item"`
+	AddressingType       *string                                  `xml:"addressingType"`
+	BlockDeviceMappings  []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item"`
+	EbsOptimized         *bool                                    `xml:"ebsOptimized"`
+	IamInstanceProfile   *IamInstanceProfileSpecification         `xml:"iamInstanceProfile"`
+	ImageId              *string                                  `xml:"imageId"`
+	InstanceType         *string                                  `xml:"instanceType"`
+	KernelId             *string                                  `xml:"kernelId"`
+	KeyName              *string                                  `xml:"keyName"`
+	Monitoring           *SpotFleetMonitoring                     `xml:"monitoring"`
+	NetworkInterfaces    []*InstanceNetworkInterfaceSpecification `xml:"networkInterfaceSet>item"`
+	Placement            *SpotPlacement                           `xml:"placement"`
+	RamdiskId            *string                                  `xml:"ramdiskId"`
+	SpotPrice            *string                                  `xml:"spotPrice"`
+	SubnetId             *string                                  `xml:"subnetId"`
+	UserData             *string                                  `xml:"userData"`
+	WeightedCapacity     *float64                                 `xml:"weightedCapacity"`
+	TagSpecifications    []*SpotFleetTagSpecification             `xml:"tagSpecificationSet>item"`
+	InstanceRequirements *InstanceRequirements                    `xml:"instanceRequirements"`
+}
+
+// SpotFleetMonitoring is the structure of that name in the model.
+type SpotFleetMonitoring struct {
+	Enabled *bool `xml:"enabled"`
+}
+
+// SpotFleetRequestConfig is the structure of that name in the model.
+type SpotFleetRequestConfig struct {
+	ActivityStatus         *string                     `xml:"activityStatus"`
+	CreateTime             *time.Time                  `xml:"createTime"`
+	SpotFleetRequestConfig *SpotFleetRequestConfigData `xml:"spotFleetRequestConfig"`
+	SpotFleetRequestId     *string                     `xml:"spotFleetRequestId"`
+	SpotFleetRequestState  *string                     `xml:"spotFleetRequestState"`
+	Tags                   []*Tag                      `xml:"tagSet>item"`
+}
+
+// SpotFleetRequestConfigData is the structure of that name in the model.
+type SpotFleetRequestConfigData struct {
+	AllocationStrategy               *string                         `xml:"allocationStrategy"`
+	OnDemandAllocationStrategy       *string                         `xml:"onDemandAllocationStrategy"`
+	SpotMaintenanceStrategies        *SpotMaintenanceStrategies      `xml:"spotMaintenanceStrategies"`
+	ClientToken                      *string                         `xml:"clientToken"`
+	ExcessCapacityTerminationPolicy  *string                         `xml:"excessCapacityTerminationPolicy"`
+	FulfilledCapacity                *float64                        `xml:"fulfilledCapacity"`
+	OnDemandFulfilledCapacity        *float64                        `xml:"onDemandFulfilledCapacity"`
+	IamFleetRole                     *string                         `xml:"iamFleetRole"`
+	LaunchSpecifications             []*SpotFleetLaunchSpecification `xml:"launchSpecifications>item"`
+	LaunchTemplateConfigs            []*LaunchTemplateConfig         `xml:"launchTemplateConfigs>item"`
+	SpotPrice                        *string                         `xml:"spotPrice"`
+	TargetCapacity                   *int64                          `xml:"targetCapacity"`
+	OnDemandTargetCapacity           *int64                          `xml:"onDemandTargetCapacity"`
+	OnDemandMaxTotalPrice            *string                         `xml:"onDemandMaxTotalPrice"`
+	SpotMaxTotalPrice                *string                         `xml:"spotMaxTotalPrice"`
+	TerminateInstancesWithExpiration *bool                           `xml:"terminateInstancesWithExpiration"`
+	Type                             *string                         `xml:"type"`
+	ValidFrom                        *time.Time                      `xml:"validFrom"`
+	ValidUntil                       *time.Time                      `xml:"validUntil"`
+	ReplaceUnhealthyInstances        *bool                           `xml:"replaceUnhealthyInstances"`
+	InstanceInterruptionBehavior     *string                         `xml:"instanceInterruptionBehavior"`
+	LoadBalancersConfig              *LoadBalancersConfig            `xml:"loadBalancersConfig"`
+	InstancePoolsToUseCount          *int64                          `xml:"instancePoolsToUseCount"`
+	Context                          *string                         `xml:"context"`
+	TargetCapacityUnitType           *string                         `xml:"targetCapacityUnitType"`
+	TagSpecifications                []*TagSpecification             `xml:"TagSpecification>item"`
+}
+
+// SpotFleetTagSpecification is the structure of that name in the model.
+type SpotFleetTagSpecification struct {
+	ResourceType *string `xml:"resourceType"`
+	Tags         []*Tag  `xml:"tag>item"`
+}
+
 // SpotInstanceRequest is the structure of that name in the model.
 type SpotInstanceRequest struct {
 	ActualBlockHourlyPrice       *string                 `xml:"actualBlockHourlyPrice"`
@@ -6577,6 +6777,11 @@ type SpotInstanceStatus struct {
 	Code       *string    `xml:"code"`
 	Message    *string    `xml:"message"`
 	UpdateTime *time.Time `xml:"updateTime"`
+}
+
+// SpotMaintenanceStrategies is the structure of that name in the model.
+type SpotMaintenanceStrategies struct {
+	CapacityRebalance *SpotCapacityRebalance `xml:"capacityRebalance"`
 }
 
 // SpotMarketOptions is the structure of that name in the model.
@@ -6764,8 +6969,8 @@ type TagDescription struct {
 
 // TagSpecification is the structure of that name in the model.
 type TagSpecification struct {
-	ResourceType *string
-	Tags         []*Tag
+	ResourceType *string `xml:"resourceType"`
+	Tags         []*Tag  `xml:"Tag>item"`
 }
 
 // TargetCapacitySpecification is the structure of that name in the model.
@@ -6784,6 +6989,16 @@ type TargetCapacitySpecificationRequest struct {
 	SpotTargetCapacity        *int64
 	DefaultTargetCapacityType *string
 	TargetCapacityUnitType    *string
+}
+
+// TargetGroup is the structure of that name in the model.
+type TargetGroup struct {
+	Arn *string `xml:"arn"`
+}
+
+// TargetGroupsConfig is the structure of that name in the model.
+type TargetGroupsConfig struct {
+	TargetGroups []*TargetGroup `xml:"targetGroups>item"`
 }
 
 // TerminateInstancesRequest is the structure of that name in the model.

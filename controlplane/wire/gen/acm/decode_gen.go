@@ -239,47 +239,47 @@ var valuesSortOrder = []string{"ASCENDING", "DESCENDING"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsToCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddTagsToCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddTagsToCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ImportCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListCertificatesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListCertificatesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListCertificatesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTagsForCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveTagsFromCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveTagsFromCertificateRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveTagsFromCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }

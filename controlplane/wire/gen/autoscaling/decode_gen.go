@@ -184,6 +184,52 @@ func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *BatchDeleteScheduledActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScheduledActionNames":
+			v.ScheduledActionNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ScheduledActionNames = append(v.ScheduledActionNames, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.ScheduledActionNames) > 0, n, "ScheduledActionNames")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *BatchPutScheduledUpdateGroupActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "ScheduledUpdateGroupActions":
+			v.ScheduledUpdateGroupActions = []*ScheduledUpdateGroupActionRequest{}
+			for _, k := range d.Items(k, "member") {
+				e := new(ScheduledUpdateGroupActionRequest)
+				e.DecodeQuery(d, k)
+				v.ScheduledUpdateGroupActions = append(v.ScheduledUpdateGroupActions, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(len(v.ScheduledUpdateGroupActions) > 0, n, "ScheduledUpdateGroupActions")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *BlockDeviceMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -562,6 +608,25 @@ func (v *DeleteLifecycleHookType) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteNotificationConfigurationType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TopicARN":
+			v.TopicARN = d.Text(k)
+			d.Length(k, v.TopicARN, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.TopicARN != nil, n, "TopicARN")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeletePolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -679,6 +744,17 @@ func (v *DescribeAutoScalingInstancesType) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeAutoScalingNotificationTypesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeInstanceRefreshesType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -781,6 +857,28 @@ func (v *DescribeMetricCollectionTypesRequest) DecodeQuery(d *query.Decoder, n *
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeNotificationConfigurationsType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupNames":
+			v.AutoScalingGroupNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AutoScalingGroupNames = append(v.AutoScalingGroupNames, *e)
+				}
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxRecords":
+			v.MaxRecords = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -1217,6 +1315,31 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetPredictiveScalingForecastType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "PolicyName":
+			v.PolicyName = d.Text(k)
+			d.Length(k, v.PolicyName, 1, 255)
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.PolicyName != nil, n, "PolicyName")
+	d.Require(v.StartTime != nil, n, "StartTime")
+	d.Require(v.EndTime != nil, n, "EndTime")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1964,6 +2087,33 @@ func (v *PutLifecycleHookType) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PutNotificationConfigurationType) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutoScalingGroupName":
+			v.AutoScalingGroupName = d.Text(k)
+			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "TopicARN":
+			v.TopicARN = d.Text(k)
+			d.Length(k, v.TopicARN, 1, 255)
+		case "NotificationTypes":
+			v.NotificationTypes = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.NotificationTypes = append(v.NotificationTypes, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+	d.Require(v.TopicARN != nil, n, "TopicARN")
+	d.Require(len(v.NotificationTypes) > 0, n, "NotificationTypes")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PutScalingPolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2184,6 +2334,37 @@ func (v *ScalingProcessQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ScheduledUpdateGroupActionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ScheduledActionName":
+			v.ScheduledActionName = d.Text(k)
+			d.Length(k, v.ScheduledActionName, 1, 255)
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		case "Recurrence":
+			v.Recurrence = d.Text(k)
+			d.Length(k, v.Recurrence, 1, 255)
+		case "MinSize":
+			v.MinSize = d.Int(k, 32)
+		case "MaxSize":
+			v.MaxSize = d.Int(k, 32)
+		case "DesiredCapacity":
+			v.DesiredCapacity = d.Int(k, 32)
+		case "TimeZone":
+			v.TimeZone = d.Text(k)
+			d.Length(k, v.TimeZone, 1, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ScheduledActionName != nil, n, "ScheduledActionName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2598,333 +2779,401 @@ var valuesWarmPoolState = []string{"Stopped", "Running", "Hibernated"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachInstancesQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachInstancesQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachInstancesQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachLoadBalancerTargetGroupsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachLoadBalancerTargetGroupsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachLoadBalancerTargetGroupsType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachTrafficSourcesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachTrafficSourcesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachTrafficSourcesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AutoScalingGroupNamesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AutoScalingGroupNamesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AutoScalingGroupNamesType) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *BatchDeleteScheduledActionType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *BatchDeleteScheduledActionType) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *BatchPutScheduledUpdateGroupActionType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *BatchPutScheduledUpdateGroupActionType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CancelInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelInstanceRefreshType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CompleteLifecycleActionType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CompleteLifecycleActionType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CompleteLifecycleActionType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateAutoScalingGroupType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAutoScalingGroupType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLaunchConfigurationType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLaunchConfigurationType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLaunchConfigurationType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateOrUpdateTagsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateOrUpdateTagsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateOrUpdateTagsType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteAutoScalingGroupType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAutoScalingGroupType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLifecycleHookType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLifecycleHookType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLifecycleHookType) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteNotificationConfigurationType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteNotificationConfigurationType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeletePolicyType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeletePolicyType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeletePolicyType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteScheduledActionType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteScheduledActionType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteScheduledActionType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteTagsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteTagsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTagsType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteWarmPoolType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteWarmPoolType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAccountLimitsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAccountLimitsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAccountLimitsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAdjustmentTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAdjustmentTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAdjustmentTypesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAutoScalingInstancesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAutoScalingInstancesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAutoScalingInstancesType) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAutoScalingNotificationTypesRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAutoScalingNotificationTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeInstanceRefreshesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeInstanceRefreshesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceRefreshesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLifecycleHookTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLifecycleHookTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLifecycleHookTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLifecycleHooksType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLifecycleHooksType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLifecycleHooksType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLoadBalancerTargetGroupsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLoadBalancerTargetGroupsRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancerTargetGroupsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLoadBalancersRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLoadBalancersRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancersRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeMetricCollectionTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeMetricCollectionTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMetricCollectionTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeNotificationConfigurationsType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeNotificationConfigurationsType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribePoliciesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribePoliciesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribePoliciesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeScalingActivitiesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeScalingActivitiesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeScalingActivitiesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeScalingProcessTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeScalingProcessTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeScalingProcessTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeScheduledActionsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeScheduledActionsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeScheduledActionsType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTagsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTagsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTagsType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTerminationPolicyTypesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTerminationPolicyTypesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTerminationPolicyTypesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTrafficSourcesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTrafficSourcesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficSourcesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeWarmPoolType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeWarmPoolType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachInstancesQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachInstancesQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachInstancesQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachLoadBalancerTargetGroupsType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachLoadBalancerTargetGroupsType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachLoadBalancerTargetGroupsType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachTrafficSourcesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachTrafficSourcesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachTrafficSourcesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableMetricsCollectionQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DisableMetricsCollectionQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisableMetricsCollectionQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableMetricsCollectionQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableMetricsCollectionQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableMetricsCollectionQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnterStandbyQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnterStandbyQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnterStandbyQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ExecutePolicyType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ExecutePolicyType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ExecutePolicyType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ExitStandbyQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ExitStandbyQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ExitStandbyQuery) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetPredictiveScalingForecastType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetPredictiveScalingForecastType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LaunchConfigurationNameType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *LaunchConfigurationNameType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *LaunchConfigurationNameType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LaunchConfigurationNamesType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *LaunchConfigurationNamesType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *LaunchConfigurationNamesType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutLifecycleHookType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutLifecycleHookType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutLifecycleHookType) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutNotificationConfigurationType) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutNotificationConfigurationType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutScalingPolicyType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutScalingPolicyType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutScalingPolicyType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutScheduledUpdateGroupActionType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutScheduledUpdateGroupActionType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutScheduledUpdateGroupActionType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutWarmPoolType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutWarmPoolType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RecordLifecycleActionHeartbeatType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RecordLifecycleActionHeartbeatType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RecordLifecycleActionHeartbeatType) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RollbackInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RollbackInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RollbackInstanceRefreshType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ScalingProcessQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ScalingProcessQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ScalingProcessQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetDesiredCapacityType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetDesiredCapacityType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetDesiredCapacityType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetInstanceHealthQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetInstanceHealthQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetInstanceHealthQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetInstanceProtectionQuery) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetInstanceProtectionQuery) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetInstanceProtectionQuery) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartInstanceRefreshType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StartInstanceRefreshType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartInstanceRefreshType) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TerminateInstanceInAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TerminateInstanceInAutoScalingGroupType) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TerminateInstanceInAutoScalingGroupType) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateAutoScalingGroupType) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAutoScalingGroupType) Idempotency() (token *string, has bool) { return nil, false }

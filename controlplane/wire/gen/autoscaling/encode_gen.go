@@ -336,6 +336,40 @@ func (v *BaselineEbsBandwidthMbpsRequest) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *BatchDeleteScheduledActionAnswer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.FailedScheduledActions != nil {
+		b = append(b, "<FailedScheduledActions>"...)
+		for _, e := range v.FailedScheduledActions {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</FailedScheduledActions>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *BatchPutScheduledUpdateGroupActionAnswer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.FailedScheduledUpdateGroupActions != nil {
+		b = append(b, "<FailedScheduledUpdateGroupActions>"...)
+		for _, e := range v.FailedScheduledUpdateGroupActions {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</FailedScheduledUpdateGroupActions>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *BlockDeviceMapping) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -357,6 +391,28 @@ func (v *CancelInstanceRefreshAnswer) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<InstanceRefreshId>", v.InstanceRefreshId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityForecast) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Timestamps != nil {
+		b = append(b, "<Timestamps>"...)
+		for _, e := range v.Timestamps {
+			b = xmlenc.Time(b, "<member>", &e)
+		}
+		b = append(b, "</Timestamps>"...)
+	}
+	if v.Values != nil {
+		b = append(b, "<Values>"...)
+		for _, e := range v.Values {
+			b = xmlenc.Float(b, "<member>", &e)
+		}
+		b = append(b, "</Values>"...)
+	}
 	return b
 }
 
@@ -449,6 +505,21 @@ func (v *DescribeAdjustmentTypesAnswer) AppendXML(b []byte) []byte {
 			b = append(b, "</member>"...)
 		}
 		b = append(b, "</AdjustmentTypes>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeAutoScalingNotificationTypesAnswer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AutoScalingNotificationTypes != nil {
+		b = append(b, "<AutoScalingNotificationTypes>"...)
+		for _, e := range v.AutoScalingNotificationTypes {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</AutoScalingNotificationTypes>"...)
 	}
 	return b
 }
@@ -562,6 +633,24 @@ func (v *DescribeMetricCollectionTypesAnswer) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Granularities>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeNotificationConfigurationsAnswer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.NotificationConfigurations != nil {
+		b = append(b, "<NotificationConfigurations>"...)
+		for _, e := range v.NotificationConfigurations {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</NotificationConfigurations>"...)
+	}
+	b = xmlenc.String(b, "<NextToken>", v.NextToken)
 	return b
 }
 
@@ -728,6 +817,40 @@ func (v *ExitStandbyAnswer) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Activities>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FailedScheduledUpdateGroupActionRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<ScheduledActionName>", v.ScheduledActionName)
+	b = xmlenc.String(b, "<ErrorCode>", v.ErrorCode)
+	b = xmlenc.String(b, "<ErrorMessage>", v.ErrorMessage)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetPredictiveScalingForecastAnswer) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LoadForecast != nil {
+		b = append(b, "<LoadForecast>"...)
+		for _, e := range v.LoadForecast {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</LoadForecast>"...)
+	}
+	if v.CapacityForecast != nil {
+		b = append(b, "<CapacityForecast>"...)
+		b = v.CapacityForecast.AppendXML(b)
+		b = append(b, "</CapacityForecast>"...)
+	}
+	b = xmlenc.Time(b, "<UpdateTime>", v.UpdateTime)
 	return b
 }
 
@@ -1160,6 +1283,33 @@ func (v *LoadBalancerTargetGroupState) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *LoadForecast) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Timestamps != nil {
+		b = append(b, "<Timestamps>"...)
+		for _, e := range v.Timestamps {
+			b = xmlenc.Time(b, "<member>", &e)
+		}
+		b = append(b, "</Timestamps>"...)
+	}
+	if v.Values != nil {
+		b = append(b, "<Values>"...)
+		for _, e := range v.Values {
+			b = xmlenc.Float(b, "<member>", &e)
+		}
+		b = append(b, "</Values>"...)
+	}
+	if v.MetricSpecification != nil {
+		b = append(b, "<MetricSpecification>"...)
+		b = v.MetricSpecification.AppendXML(b)
+		b = append(b, "</MetricSpecification>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MemoryGiBPerVCpuRequest) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1293,6 +1443,17 @@ func (v *NetworkInterfaceCountRequest) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.Int(b, "<Min>", v.Min)
 	b = xmlenc.Int(b, "<Max>", v.Max)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *NotificationConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<AutoScalingGroupName>", v.AutoScalingGroupName)
+	b = xmlenc.String(b, "<TopicARN>", v.TopicARN)
+	b = xmlenc.String(b, "<NotificationType>", v.NotificationType)
 	return b
 }
 
@@ -1884,6 +2045,11 @@ func (v *DeleteLaunchConfigurationResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteNotificationConfigurationResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeletePolicyResult) AppendXML(b []byte) []byte {
 	return b
 }
@@ -1910,6 +2076,11 @@ func (v *EnableMetricsCollectionResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *ExecutePolicyResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutNotificationConfigurationResult) AppendXML(b []byte) []byte {
 	return b
 }
 

@@ -163,6 +163,27 @@ var table = wiretest.Table{
 	"DescribeScheduledActions": func() (query.Decodable, protocol.Output) {
 		return new(autoscaling.DescribeScheduledActionsType), new(autoscaling.ScheduledActionsType)
 	},
+	"BatchPutScheduledUpdateGroupAction": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.BatchPutScheduledUpdateGroupActionType), new(autoscaling.BatchPutScheduledUpdateGroupActionAnswer)
+	},
+	"BatchDeleteScheduledAction": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.BatchDeleteScheduledActionType), new(autoscaling.BatchDeleteScheduledActionAnswer)
+	},
+	"GetPredictiveScalingForecast": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.GetPredictiveScalingForecastType), new(autoscaling.GetPredictiveScalingForecastAnswer)
+	},
+	"PutNotificationConfiguration": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.PutNotificationConfigurationType), new(autoscaling.PutNotificationConfigurationResult)
+	},
+	"DeleteNotificationConfiguration": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.DeleteNotificationConfigurationType), new(autoscaling.DeleteNotificationConfigurationResult)
+	},
+	"DescribeNotificationConfigurations": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.DescribeNotificationConfigurationsType), new(autoscaling.DescribeNotificationConfigurationsAnswer)
+	},
+	"DescribeAutoScalingNotificationTypes": func() (query.Decodable, protocol.Output) {
+		return new(autoscaling.DescribeAutoScalingNotificationTypesRequest), new(autoscaling.DescribeAutoScalingNotificationTypesAnswer)
+	},
 	"PutWarmPool": func() (query.Decodable, protocol.Output) {
 		return new(autoscaling.PutWarmPoolType), new(autoscaling.PutWarmPoolAnswer)
 	},

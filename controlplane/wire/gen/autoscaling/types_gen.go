@@ -172,6 +172,28 @@ type BaselineEbsBandwidthMbpsRequest struct {
 	Max *int64 `xml:"Max"`
 }
 
+// BatchDeleteScheduledActionAnswer is the structure of that name in the model.
+type BatchDeleteScheduledActionAnswer struct {
+	FailedScheduledActions []*FailedScheduledUpdateGroupActionRequest `xml:"FailedScheduledActions>member"`
+}
+
+// BatchDeleteScheduledActionType is the structure of that name in the model.
+type BatchDeleteScheduledActionType struct {
+	AutoScalingGroupName *string
+	ScheduledActionNames []string
+}
+
+// BatchPutScheduledUpdateGroupActionAnswer is the structure of that name in the model.
+type BatchPutScheduledUpdateGroupActionAnswer struct {
+	FailedScheduledUpdateGroupActions []*FailedScheduledUpdateGroupActionRequest `xml:"FailedScheduledUpdateGroupActions>member"`
+}
+
+// BatchPutScheduledUpdateGroupActionType is the structure of that name in the model.
+type BatchPutScheduledUpdateGroupActionType struct {
+	AutoScalingGroupName        *string
+	ScheduledUpdateGroupActions []*ScheduledUpdateGroupActionRequest
+}
+
 // BlockDeviceMapping is the structure of that name in the model.
 type BlockDeviceMapping struct {
 	VirtualName *string `xml:"VirtualName"`
@@ -188,6 +210,12 @@ type CancelInstanceRefreshAnswer struct {
 // CancelInstanceRefreshType is the structure of that name in the model.
 type CancelInstanceRefreshType struct {
 	AutoScalingGroupName *string
+}
+
+// CapacityForecast is the structure of that name in the model.
+type CapacityForecast struct {
+	Timestamps []time.Time `xml:"Timestamps>member"`
+	Values     []float64   `xml:"Values>member"`
 }
 
 // CapacityReservationSpecification is the structure of that name in the model.
@@ -297,6 +325,12 @@ type DeleteLifecycleHookType struct {
 	AutoScalingGroupName *string
 }
 
+// DeleteNotificationConfigurationType is the structure of that name in the model.
+type DeleteNotificationConfigurationType struct {
+	AutoScalingGroupName *string
+	TopicARN             *string
+}
+
 // DeletePolicyType is the structure of that name in the model.
 type DeletePolicyType struct {
 	AutoScalingGroupName *string
@@ -350,6 +384,15 @@ type DescribeAutoScalingInstancesType struct {
 	InstanceIds []string
 	MaxRecords  *int64
 	NextToken   *string
+}
+
+// DescribeAutoScalingNotificationTypesAnswer is the structure of that name in the model.
+type DescribeAutoScalingNotificationTypesAnswer struct {
+	AutoScalingNotificationTypes []string `xml:"AutoScalingNotificationTypes>member"`
+}
+
+// DescribeAutoScalingNotificationTypesRequest is the structure of that name in the model.
+type DescribeAutoScalingNotificationTypesRequest struct {
 }
 
 // DescribeInstanceRefreshesAnswer is the structure of that name in the model.
@@ -420,6 +463,19 @@ type DescribeMetricCollectionTypesAnswer struct {
 
 // DescribeMetricCollectionTypesRequest is the structure of that name in the model.
 type DescribeMetricCollectionTypesRequest struct {
+}
+
+// DescribeNotificationConfigurationsAnswer is the structure of that name in the model.
+type DescribeNotificationConfigurationsAnswer struct {
+	NotificationConfigurations []*NotificationConfiguration `xml:"NotificationConfigurations>member"`
+	NextToken                  *string                      `xml:"NextToken"`
+}
+
+// DescribeNotificationConfigurationsType is the structure of that name in the model.
+type DescribeNotificationConfigurationsType struct {
+	AutoScalingGroupNames []string
+	NextToken             *string
+	MaxRecords            *int64
 }
 
 // DescribePoliciesType is the structure of that name in the model.
@@ -598,10 +654,32 @@ type ExitStandbyQuery struct {
 	AutoScalingGroupName *string
 }
 
+// FailedScheduledUpdateGroupActionRequest is the structure of that name in the model.
+type FailedScheduledUpdateGroupActionRequest struct {
+	ScheduledActionName *string `xml:"ScheduledActionName"`
+	ErrorCode           *string `xml:"ErrorCode"`
+	ErrorMessage        *string `xml:"ErrorMessage"`
+}
+
 // Filter is the structure of that name in the model.
 type Filter struct {
 	Name   *string
 	Values []string
+}
+
+// GetPredictiveScalingForecastAnswer is the structure of that name in the model.
+type GetPredictiveScalingForecastAnswer struct {
+	LoadForecast     []*LoadForecast   `xml:"LoadForecast>member"`
+	CapacityForecast *CapacityForecast `xml:"CapacityForecast"`
+	UpdateTime       *time.Time        `xml:"UpdateTime"`
+}
+
+// GetPredictiveScalingForecastType is the structure of that name in the model.
+type GetPredictiveScalingForecastType struct {
+	AutoScalingGroupName *string
+	PolicyName           *string
+	StartTime            *time.Time
+	EndTime              *time.Time
 }
 
 // Instance is the structure of that name in the model.
@@ -811,6 +889,13 @@ type LoadBalancerTargetGroupState struct {
 	State                      *string `xml:"State"`
 }
 
+// LoadForecast is the structure of that name in the model.
+type LoadForecast struct {
+	Timestamps          []time.Time                           `xml:"Timestamps>member"`
+	Values              []float64                             `xml:"Values>member"`
+	MetricSpecification *PredictiveScalingMetricSpecification `xml:"MetricSpecification"`
+}
+
 // MemoryGiBPerVCpuRequest is the structure of that name in the model.
 type MemoryGiBPerVCpuRequest struct {
 	Min *float64 `xml:"Min"`
@@ -878,6 +963,13 @@ type NetworkBandwidthGbpsRequest struct {
 type NetworkInterfaceCountRequest struct {
 	Min *int64 `xml:"Min"`
 	Max *int64 `xml:"Max"`
+}
+
+// NotificationConfiguration is the structure of that name in the model.
+type NotificationConfiguration struct {
+	AutoScalingGroupName *string `xml:"AutoScalingGroupName"`
+	TopicARN             *string `xml:"TopicARN"`
+	NotificationType     *string `xml:"NotificationType"`
 }
 
 // PoliciesType is the structure of that name in the model.
@@ -975,6 +1067,13 @@ type PutLifecycleHookType struct {
 	NotificationMetadata  *string
 	HeartbeatTimeout      *int64
 	DefaultResult         *string
+}
+
+// PutNotificationConfigurationType is the structure of that name in the model.
+type PutNotificationConfigurationType struct {
+	AutoScalingGroupName *string
+	TopicARN             *string
+	NotificationTypes    []string
 }
 
 // PutScalingPolicyType is the structure of that name in the model.
@@ -1112,6 +1211,18 @@ type ScheduledUpdateGroupAction struct {
 	MaxSize              *int64     `xml:"MaxSize"`
 	DesiredCapacity      *int64     `xml:"DesiredCapacity"`
 	TimeZone             *string    `xml:"TimeZone"`
+}
+
+// ScheduledUpdateGroupActionRequest is the structure of that name in the model.
+type ScheduledUpdateGroupActionRequest struct {
+	ScheduledActionName *string
+	StartTime           *time.Time
+	EndTime             *time.Time
+	Recurrence          *string
+	MinSize             *int64
+	MaxSize             *int64
+	DesiredCapacity     *int64
+	TimeZone            *string
 }
 
 // SetDesiredCapacityType is the structure of that name in the model.
@@ -1301,6 +1412,9 @@ type DeleteAutoScalingGroupResult struct{}
 // DeleteLaunchConfigurationResult is the answer to DeleteLaunchConfiguration, which says no more than that it succeeded.
 type DeleteLaunchConfigurationResult struct{}
 
+// DeleteNotificationConfigurationResult is the answer to DeleteNotificationConfiguration, which says no more than that it succeeded.
+type DeleteNotificationConfigurationResult struct{}
+
 // DeletePolicyResult is the answer to DeletePolicy, which says no more than that it succeeded.
 type DeletePolicyResult struct{}
 
@@ -1318,6 +1432,9 @@ type EnableMetricsCollectionResult struct{}
 
 // ExecutePolicyResult is the answer to ExecutePolicy, which says no more than that it succeeded.
 type ExecutePolicyResult struct{}
+
+// PutNotificationConfigurationResult is the answer to PutNotificationConfiguration, which says no more than that it succeeded.
+type PutNotificationConfigurationResult struct{}
 
 // PutScheduledUpdateGroupActionResult is the answer to PutScheduledUpdateGroupAction, which says no more than that it succeeded.
 type PutScheduledUpdateGroupActionResult struct{}

@@ -502,89 +502,89 @@ var valuesReadWriteType = []string{"ReadOnly", "WriteOnly", "All"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateTrailRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrailRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteTrailRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrailRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTrailsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTrailsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrailsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetEventSelectorsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetEventSelectorsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetEventSelectorsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetTrailRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTrailRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetTrailStatusRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetTrailStatusRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetTrailStatusRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTrailsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTrailsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTrailsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *LookupEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *LookupEventsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *LookupEventsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutEventSelectorsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutEventSelectorsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutEventSelectorsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartLoggingRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StartLoggingRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartLoggingRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StopLoggingRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StopLoggingRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StopLoggingRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateTrailRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateTrailRequest) Idempotency() (token *string, has bool) { return nil, false }

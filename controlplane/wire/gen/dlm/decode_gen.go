@@ -910,47 +910,47 @@ var valuesStageValues = []string{"PRE", "POST"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLifecyclePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLifecyclePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLifecyclePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLifecyclePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetLifecyclePoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetLifecyclePoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetLifecyclePoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetLifecyclePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetLifecyclePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTagsForResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateLifecyclePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateLifecyclePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -205,35 +205,35 @@ var valuesChecksumAlgorithm = []string{"SHA256"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CompleteSnapshotRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CompleteSnapshotRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CompleteSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetSnapshotBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetSnapshotBlockRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetSnapshotBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListChangedBlocksRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListChangedBlocksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListChangedBlocksRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListSnapshotBlocksRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListSnapshotBlocksRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListSnapshotBlocksRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutSnapshotBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutSnapshotBlockRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutSnapshotBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartSnapshotRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *StartSnapshotRequest) Token() (token *string, has bool) { return v.ClientToken, true }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartSnapshotRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }

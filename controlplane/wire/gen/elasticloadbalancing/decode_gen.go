@@ -398,6 +398,37 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 1, 32)
+		case "CaCertificatesBundleS3Bucket":
+			v.CaCertificatesBundleS3Bucket = d.Text(k)
+		case "CaCertificatesBundleS3Key":
+			v.CaCertificatesBundleS3Key = d.Text(k)
+		case "CaCertificatesBundleS3ObjectVersion":
+			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.CaCertificatesBundleS3Bucket != nil, n, "CaCertificatesBundleS3Bucket")
+	d.Require(v.CaCertificatesBundleS3Key != nil, n, "CaCertificatesBundleS3Key")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteListenerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -451,6 +482,20 @@ func (v *DeleteTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.TargetGroupArn != nil, n, "TargetGroupArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustStoreArn":
+			v.TrustStoreArn = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrustStoreArn != nil, n, "TrustStoreArn")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -748,6 +793,55 @@ func (v *DescribeTargetHealthInput) DecodeQuery(d *query.Decoder, n *query.Node)
 		}
 	}
 	d.Require(v.TargetGroupArn != nil, n, "TargetGroupArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrustStoreAssociationsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustStoreArn":
+			v.TrustStoreArn = d.Text(k)
+		case "Marker":
+			v.Marker = d.Text(k)
+		case "PageSize":
+			v.PageSize = d.Int(k, 32)
+			d.InRange(k, v.PageSize, 1, 400)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrustStoreArn != nil, n, "TrustStoreArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrustStoresInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustStoreArns":
+			v.TrustStoreArns = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.TrustStoreArns = append(v.TrustStoreArns, *e)
+				}
+			}
+		case "Names":
+			v.Names = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Names = append(v.Names, *e)
+				}
+			}
+		case "Marker":
+			v.Marker = d.Text(k)
+		case "PageSize":
+			v.PageSize = d.Int(k, 32)
+			d.InRange(k, v.PageSize, 1, 400)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1072,6 +1166,28 @@ func (v *ModifyTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.TargetGroupArn != nil, n, "TargetGroupArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustStoreArn":
+			v.TrustStoreArn = d.Text(k)
+		case "CaCertificatesBundleS3Bucket":
+			v.CaCertificatesBundleS3Bucket = d.Text(k)
+		case "CaCertificatesBundleS3Key":
+			v.CaCertificatesBundleS3Key = d.Text(k)
+		case "CaCertificatesBundleS3ObjectVersion":
+			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrustStoreArn != nil, n, "TrustStoreArn")
+	d.Require(v.CaCertificatesBundleS3Bucket != nil, n, "CaCertificatesBundleS3Bucket")
+	d.Require(v.CaCertificatesBundleS3Key != nil, n, "CaCertificatesBundleS3Key")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1542,221 +1658,265 @@ var valuesTrustStoreAssociationStatusEnum = []string{"active", "removed"}
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddListenerCertificatesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddListenerCertificatesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddListenerCertificatesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddTagsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddTagsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateListenerInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateListenerInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateListenerInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLoadBalancerInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLoadBalancerInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLoadBalancerInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateRuleInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateRuleInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateRuleInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateTargetGroupInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateTargetGroupInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTargetGroupInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTrustStoreInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrustStoreInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteListenerInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteListenerInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteListenerInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLoadBalancerInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLoadBalancerInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLoadBalancerInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRuleInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRuleInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRuleInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteTargetGroupInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteTargetGroupInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTargetGroupInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTrustStoreInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrustStoreInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeregisterTargetsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeregisterTargetsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeregisterTargetsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAccountLimitsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeAccountLimitsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAccountLimitsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeCapacityReservationRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeCapacityReservationRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeCapacityReservationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeListenerAttributesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeListenerAttributesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeListenerAttributesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeListenerCertificatesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeListenerCertificatesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeListenerCertificatesInput) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeListenersInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeListenersInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeListenersInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLoadBalancerAttributesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLoadBalancerAttributesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancerAttributesInput) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLoadBalancersInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLoadBalancersInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLoadBalancersInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeRulesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeRulesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeRulesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeSSLPoliciesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeSSLPoliciesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSSLPoliciesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTagsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTagsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTagsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTargetGroupAttributesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTargetGroupAttributesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTargetGroupAttributesInput) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTargetGroupsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTargetGroupsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTargetGroupsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeTargetHealthInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeTargetHealthInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTargetHealthInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrustStoreAssociationsInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrustStoreAssociationsInput) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrustStoresInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrustStoresInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyListenerAttributesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyListenerAttributesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyListenerAttributesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyListenerInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyListenerInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyListenerInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyLoadBalancerAttributesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyLoadBalancerAttributesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyLoadBalancerAttributesInput) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyRuleInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyRuleInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyRuleInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyTargetGroupAttributesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyTargetGroupAttributesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTargetGroupAttributesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyTargetGroupInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ModifyTargetGroupInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTargetGroupInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTrustStoreInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTrustStoreInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RegisterTargetsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RegisterTargetsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RegisterTargetsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveListenerCertificatesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveListenerCertificatesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveListenerCertificatesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveTagsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveTagsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveTagsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetIpAddressTypeInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetIpAddressTypeInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetIpAddressTypeInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetRulePrioritiesInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetRulePrioritiesInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetRulePrioritiesInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetSecurityGroupsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetSecurityGroupsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetSecurityGroupsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetSubnetsInput) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetSubnetsInput) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetSubnetsInput) Idempotency() (token *string, has bool) { return nil, false }

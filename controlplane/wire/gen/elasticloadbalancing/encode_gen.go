@@ -245,6 +245,23 @@ func (v *CreateTargetGroupOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CreateTrustStoreOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrustStores != nil {
+		b = append(b, "<TrustStores>"...)
+		for _, e := range v.TrustStores {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</TrustStores>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteListenerOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -270,6 +287,14 @@ func (v *DeleteRuleOutput) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *DeleteTargetGroupOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTrustStoreOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
@@ -501,6 +526,42 @@ func (v *DescribeTargetHealthOutput) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</TargetHealthDescriptions>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrustStoreAssociationsOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrustStoreAssociations != nil {
+		b = append(b, "<TrustStoreAssociations>"...)
+		for _, e := range v.TrustStoreAssociations {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</TrustStoreAssociations>"...)
+	}
+	b = xmlenc.String(b, "<NextMarker>", v.NextMarker)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrustStoresOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrustStores != nil {
+		b = append(b, "<TrustStores>"...)
+		for _, e := range v.TrustStores {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</TrustStores>"...)
+	}
+	b = xmlenc.String(b, "<NextMarker>", v.NextMarker)
 	return b
 }
 
@@ -826,6 +887,23 @@ func (v *ModifyTargetGroupOutput) AppendXML(b []byte) []byte {
 			b = append(b, "</member>"...)
 		}
 		b = append(b, "</TargetGroups>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyTrustStoreOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrustStores != nil {
+		b = append(b, "<TrustStores>"...)
+		for _, e := range v.TrustStores {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</TrustStores>"...)
 	}
 	return b
 }
@@ -1241,5 +1319,27 @@ func (v *TargetHealthDescription) AppendXML(b []byte) []byte {
 		b = v.AnomalyDetection.AppendXML(b)
 		b = append(b, "</AnomalyDetection>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrustStore) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Name>", v.Name)
+	b = xmlenc.String(b, "<TrustStoreArn>", v.TrustStoreArn)
+	b = xmlenc.String(b, "<Status>", v.Status)
+	b = xmlenc.Int(b, "<NumberOfCaCertificates>", v.NumberOfCaCertificates)
+	b = xmlenc.Int(b, "<TotalRevokedEntries>", v.TotalRevokedEntries)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrustStoreAssociation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<ResourceArn>", v.ResourceArn)
 	return b
 }

@@ -101,6 +101,21 @@ var table = wiretest.Table{
 	"RemoveListenerCertificates": func() (query.Decodable, protocol.Output) {
 		return new(elasticloadbalancing.RemoveListenerCertificatesInput), new(elasticloadbalancing.RemoveListenerCertificatesOutput)
 	},
+	"CreateTrustStore": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.CreateTrustStoreInput), new(elasticloadbalancing.CreateTrustStoreOutput)
+	},
+	"DescribeTrustStores": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.DescribeTrustStoresInput), new(elasticloadbalancing.DescribeTrustStoresOutput)
+	},
+	"ModifyTrustStore": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.ModifyTrustStoreInput), new(elasticloadbalancing.ModifyTrustStoreOutput)
+	},
+	"DeleteTrustStore": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.DeleteTrustStoreInput), new(elasticloadbalancing.DeleteTrustStoreOutput)
+	},
+	"DescribeTrustStoreAssociations": func() (query.Decodable, protocol.Output) {
+		return new(elasticloadbalancing.DescribeTrustStoreAssociationsInput), new(elasticloadbalancing.DescribeTrustStoreAssociationsOutput)
+	},
 	"CreateRule": func() (query.Decodable, protocol.Output) {
 		return new(elasticloadbalancing.CreateRuleInput), new(elasticloadbalancing.CreateRuleOutput)
 	},

@@ -168,6 +168,20 @@ type CreateTargetGroupOutput struct {
 	TargetGroups []*TargetGroup `xml:"TargetGroups>member"`
 }
 
+// CreateTrustStoreInput is the structure of that name in the model.
+type CreateTrustStoreInput struct {
+	Name                                *string
+	CaCertificatesBundleS3Bucket        *string
+	CaCertificatesBundleS3Key           *string
+	CaCertificatesBundleS3ObjectVersion *string
+	Tags                                []*Tag
+}
+
+// CreateTrustStoreOutput is the structure of that name in the model.
+type CreateTrustStoreOutput struct {
+	TrustStores []*TrustStore `xml:"TrustStores>member"`
+}
+
 // DeleteListenerInput is the structure of that name in the model.
 type DeleteListenerInput struct {
 	ListenerArn *string
@@ -202,6 +216,15 @@ type DeleteTargetGroupInput struct {
 
 // DeleteTargetGroupOutput is the structure of that name in the model.
 type DeleteTargetGroupOutput struct {
+}
+
+// DeleteTrustStoreInput is the structure of that name in the model.
+type DeleteTrustStoreInput struct {
+	TrustStoreArn *string
+}
+
+// DeleteTrustStoreOutput is the structure of that name in the model.
+type DeleteTrustStoreOutput struct {
 }
 
 // DeregisterTargetsInput is the structure of that name in the model.
@@ -370,6 +393,33 @@ type DescribeTargetHealthInput struct {
 // DescribeTargetHealthOutput is the structure of that name in the model.
 type DescribeTargetHealthOutput struct {
 	TargetHealthDescriptions []*TargetHealthDescription `xml:"TargetHealthDescriptions>member"`
+}
+
+// DescribeTrustStoreAssociationsInput is the structure of that name in the model.
+type DescribeTrustStoreAssociationsInput struct {
+	TrustStoreArn *string
+	Marker        *string
+	PageSize      *int64
+}
+
+// DescribeTrustStoreAssociationsOutput is the structure of that name in the model.
+type DescribeTrustStoreAssociationsOutput struct {
+	TrustStoreAssociations []*TrustStoreAssociation `xml:"TrustStoreAssociations>member"`
+	NextMarker             *string                  `xml:"NextMarker"`
+}
+
+// DescribeTrustStoresInput is the structure of that name in the model.
+type DescribeTrustStoresInput struct {
+	TrustStoreArns []string
+	Names          []string
+	Marker         *string
+	PageSize       *int64
+}
+
+// DescribeTrustStoresOutput is the structure of that name in the model.
+type DescribeTrustStoresOutput struct {
+	TrustStores []*TrustStore `xml:"TrustStores>member"`
+	NextMarker  *string       `xml:"NextMarker"`
 }
 
 // FixedResponseActionConfig is the structure of that name in the model.
@@ -549,6 +599,19 @@ type ModifyTargetGroupInput struct {
 // ModifyTargetGroupOutput is the structure of that name in the model.
 type ModifyTargetGroupOutput struct {
 	TargetGroups []*TargetGroup `xml:"TargetGroups>member"`
+}
+
+// ModifyTrustStoreInput is the structure of that name in the model.
+type ModifyTrustStoreInput struct {
+	TrustStoreArn                       *string
+	CaCertificatesBundleS3Bucket        *string
+	CaCertificatesBundleS3Key           *string
+	CaCertificatesBundleS3ObjectVersion *string
+}
+
+// ModifyTrustStoreOutput is the structure of that name in the model.
+type ModifyTrustStoreOutput struct {
+	TrustStores []*TrustStore `xml:"TrustStores>member"`
 }
 
 // MutualAuthenticationAttributes is the structure of that name in the model.
@@ -783,4 +846,18 @@ type TargetHealthDescription struct {
 	HealthCheckPort  *string            `xml:"HealthCheckPort"`
 	TargetHealth     *TargetHealth      `xml:"TargetHealth"`
 	AnomalyDetection *AnomalyDetection  `xml:"AnomalyDetection"`
+}
+
+// TrustStore is the structure of that name in the model.
+type TrustStore struct {
+	Name                   *string `xml:"Name"`
+	TrustStoreArn          *string `xml:"TrustStoreArn"`
+	Status                 *string `xml:"Status"`
+	NumberOfCaCertificates *int64  `xml:"NumberOfCaCertificates"`
+	TotalRevokedEntries    *int64  `xml:"TotalRevokedEntries"`
+}
+
+// TrustStoreAssociation is the structure of that name in the model.
+type TrustStoreAssociation struct {
+	ResourceArn *string `xml:"ResourceArn"`
 }

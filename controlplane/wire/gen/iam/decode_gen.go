@@ -2577,735 +2577,765 @@ func (v *AddClientIDToOpenIDConnectProviderRequest) AsksDryRun() (asked, has boo
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddClientIDToOpenIDConnectProviderRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddClientIDToOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddRoleToInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddRoleToInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddRoleToInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddUserToGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AddUserToGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddUserToGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachGroupPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachGroupPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachGroupPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AttachUserPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *AttachUserPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AttachUserPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ChangePasswordRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ChangePasswordRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ChangePasswordRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateAccessKeyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateAccessKeyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAccessKeyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateAccountAliasRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateAccountAliasRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAccountAliasRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLoginProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLoginProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLoginProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateOpenIDConnectProviderRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreatePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreatePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePolicyVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreatePolicyVersionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreatePolicyVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateServiceLinkedRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateServiceLinkedRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateServiceLinkedRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVirtualMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateVirtualMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVirtualMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeactivateMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeactivateMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeactivateMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAccessKeyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteAccessKeyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAccessKeyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAccountAliasRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteAccountAliasRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAccountAliasRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAccountPasswordPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteAccountPasswordPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAccountPasswordPolicyRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteGroupPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteGroupPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteGroupPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLoginProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLoginProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLoginProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteOpenIDConnectProviderRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeletePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeletePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeletePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeletePolicyVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeletePolicyVersionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeletePolicyVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRolePermissionsBoundaryRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRolePermissionsBoundaryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRolePermissionsBoundaryRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteServiceLinkedRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteServiceLinkedRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteServiceLinkedRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteUserPermissionsBoundaryRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteUserPermissionsBoundaryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteUserPermissionsBoundaryRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteUserPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteUserPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteUserPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVirtualMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteVirtualMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVirtualMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachGroupPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachGroupPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachGroupPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DetachUserPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DetachUserPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DetachUserPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *EnableMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *EnableMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *EnableMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAccessKeyLastUsedRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAccessKeyLastUsedRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAccessKeyLastUsedRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAccountAuthorizationDetailsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAccountAuthorizationDetailsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAccountAuthorizationDetailsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAccountPasswordPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAccountPasswordPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAccountPasswordPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAccountSummaryRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAccountSummaryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAccountSummaryRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetContextKeysForCustomPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetContextKeysForCustomPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetContextKeysForCustomPolicyRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetContextKeysForPrincipalPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetContextKeysForPrincipalPolicyRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetContextKeysForPrincipalPolicyRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetGroupPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetGroupPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetGroupPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetLoginProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetLoginProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetLoginProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetOpenIDConnectProviderRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetPolicyVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetPolicyVersionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetPolicyVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetServiceLinkedRoleDeletionStatusRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetServiceLinkedRoleDeletionStatusRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetServiceLinkedRoleDeletionStatusRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetUserPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetUserPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetUserPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAccessKeysRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAccessKeysRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAccessKeysRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAccountAliasesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAccountAliasesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAccountAliasesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAttachedGroupPoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAttachedGroupPoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAttachedGroupPoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAttachedRolePoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAttachedRolePoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAttachedRolePoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAttachedUserPoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAttachedUserPoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAttachedUserPoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListEntitiesForPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListEntitiesForPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListEntitiesForPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListGroupPoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListGroupPoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListGroupPoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListGroupsForUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListGroupsForUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListGroupsForUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListGroupsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListGroupsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListGroupsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListInstanceProfileTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListInstanceProfileTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListInstanceProfileTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListInstanceProfilesForRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListInstanceProfilesForRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListInstanceProfilesForRoleRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListInstanceProfilesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListInstanceProfilesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListInstanceProfilesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListMFADeviceTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListMFADeviceTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListMFADeviceTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListMFADevicesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListMFADevicesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListMFADevicesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListOpenIDConnectProviderTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListOpenIDConnectProviderTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListOpenIDConnectProviderTagsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListOpenIDConnectProvidersRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListOpenIDConnectProvidersRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListOpenIDConnectProvidersRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListPoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListPoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListPoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListPolicyTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListPolicyTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListPolicyTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListPolicyVersionsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListPolicyVersionsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListPolicyVersionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListRolePoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListRolePoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListRolePoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListRoleTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListRoleTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListRoleTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListRolesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListRolesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListRolesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListUserPoliciesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListUserPoliciesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListUserPoliciesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListUserTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListUserTagsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListUserTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListUsersRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListUsersRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListUsersRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListVirtualMFADevicesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListVirtualMFADevicesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListVirtualMFADevicesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutGroupPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutGroupPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutGroupPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutRolePermissionsBoundaryRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutRolePermissionsBoundaryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutRolePermissionsBoundaryRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutUserPermissionsBoundaryRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutUserPermissionsBoundaryRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutUserPermissionsBoundaryRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutUserPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutUserPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutUserPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveClientIDFromOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveClientIDFromOpenIDConnectProviderRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveClientIDFromOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveRoleFromInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveRoleFromInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveRoleFromInstanceProfileRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveUserFromGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RemoveUserFromGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveUserFromGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ResyncMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ResyncMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResyncMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SetDefaultPolicyVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SetDefaultPolicyVersionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SetDefaultPolicyVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SimulateCustomPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SimulateCustomPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SimulateCustomPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SimulatePrincipalPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SimulatePrincipalPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SimulatePrincipalPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagOpenIDConnectProviderRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagInstanceProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagMFADeviceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagOpenIDConnectProviderRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAccessKeyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateAccessKeyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAccessKeyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAccountPasswordPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateAccountPasswordPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAccountPasswordPolicyRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAssumeRolePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateAssumeRolePolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAssumeRolePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateLoginProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateLoginProfileRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateLoginProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateOpenIDConnectProviderThumbprintRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateOpenIDConnectProviderThumbprintRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateOpenIDConnectProviderThumbprintRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateRoleDescriptionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateRoleDescriptionRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateRoleDescriptionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateRoleRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UpdateUserRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateUserRequest) Idempotency() (token *string, has bool) { return nil, false }

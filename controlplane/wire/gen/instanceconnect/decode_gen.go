@@ -55,11 +55,13 @@ func (v *SendSerialConsoleSSHPublicKeyRequest) DecodeQuery(d *query.Decoder, n *
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SendSSHPublicKeyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SendSSHPublicKeyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SendSSHPublicKeyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SendSerialConsoleSSHPublicKeyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *SendSerialConsoleSSHPublicKeyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SendSerialConsoleSSHPublicKeyRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}

@@ -86,6 +86,25 @@ func (v *DeleteLogStreamRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterName":
+			v.FilterName = d.Text(k)
+			d.Length(k, v.FilterName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.FilterName != nil, n, "filterName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -98,6 +117,25 @@ func (v *DeleteRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.No
 		}
 	}
 	d.Require(v.LogGroupName != nil, n, "logGroupName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteSubscriptionFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterName":
+			v.FilterName = d.Text(k)
+			d.Length(k, v.FilterName, 1, 512)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.FilterName != nil, n, "filterName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -163,6 +201,59 @@ func (v *DescribeLogStreamsRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMetricFiltersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterNamePrefix":
+			v.FilterNamePrefix = d.Text(k)
+			d.Length(k, v.FilterNamePrefix, 1, 512)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 50)
+		case "metricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 0, 255)
+		case "metricNamespace":
+			v.MetricNamespace = d.Text(k)
+			d.Length(k, v.MetricNamespace, 0, 255)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeSubscriptionFiltersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterNamePrefix":
+			v.FilterNamePrefix = d.Text(k)
+			d.Length(k, v.FilterNamePrefix, 1, 512)
+		case "nextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2147483647)
+		case "limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -284,6 +375,40 @@ func (v *ListTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *MetricTransformation) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "metricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 0, 255)
+		case "metricNamespace":
+			v.MetricNamespace = d.Text(k)
+			d.Length(k, v.MetricNamespace, 0, 255)
+		case "metricValue":
+			v.MetricValue = d.Text(k)
+			d.Length(k, v.MetricValue, 0, 100)
+		case "defaultValue":
+			v.DefaultValue = d.Float(k)
+		case "dimensions":
+			v.Dimensions = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.Dimensions[name] = *e
+				}
+			}
+		case "unit":
+			v.Unit = d.Enum(k, valuesStandardUnit)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MetricName != nil, n, "metricName")
+	d.Require(v.MetricNamespace != nil, n, "metricNamespace")
+	d.Require(v.MetricValue != nil, n, "metricValue")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PutLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -315,6 +440,38 @@ func (v *PutLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PutMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterName":
+			v.FilterName = d.Text(k)
+			d.Length(k, v.FilterName, 1, 512)
+		case "filterPattern":
+			v.FilterPattern = d.Text(k)
+			d.Length(k, v.FilterPattern, 0, 1024)
+		case "metricTransformations":
+			v.MetricTransformations = []*MetricTransformation{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricTransformation)
+				e.DecodeQuery(d, k)
+				v.MetricTransformations = append(v.MetricTransformations, e)
+			}
+			d.Count(k, len(v.MetricTransformations), 1, 1)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.FilterName != nil, n, "filterName")
+	d.Require(v.FilterPattern != nil, n, "filterPattern")
+	d.Require(v.MetricTransformations != nil, n, "metricTransformations")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PutRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -330,6 +487,38 @@ func (v *PutRetentionPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 	}
 	d.Require(v.LogGroupName != nil, n, "logGroupName")
 	d.Require(v.RetentionInDays != nil, n, "retentionInDays")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutSubscriptionFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "logGroupName":
+			v.LogGroupName = d.Text(k)
+			d.Length(k, v.LogGroupName, 1, 512)
+		case "filterName":
+			v.FilterName = d.Text(k)
+			d.Length(k, v.FilterName, 1, 512)
+		case "filterPattern":
+			v.FilterPattern = d.Text(k)
+			d.Length(k, v.FilterPattern, 0, 1024)
+		case "destinationArn":
+			v.DestinationArn = d.Text(k)
+			d.Length(k, v.DestinationArn, 1, 2147483647)
+		case "roleArn":
+			v.RoleArn = d.Text(k)
+			d.Length(k, v.RoleArn, 1, 2147483647)
+		case "distribution":
+			v.Distribution = d.Enum(k, valuesDistribution)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.LogGroupName != nil, n, "logGroupName")
+	d.Require(v.FilterName != nil, n, "filterName")
+	d.Require(v.FilterPattern != nil, n, "filterPattern")
+	d.Require(v.DestinationArn != nil, n, "destinationArn")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -357,6 +546,30 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TestMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "filterPattern":
+			v.FilterPattern = d.Text(k)
+			d.Length(k, v.FilterPattern, 0, 1024)
+		case "logEventMessages":
+			v.LogEventMessages = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.LogEventMessages = append(v.LogEventMessages, *e)
+				}
+			}
+			d.Count(k, len(v.LogEventMessages), 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.FilterPattern != nil, n, "filterPattern")
+	d.Require(v.LogEventMessages != nil, n, "logEventMessages")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -380,90 +593,138 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.TagKeys != nil, n, "tagKeys")
 }
 
+var valuesDistribution = []string{"Random", "ByLogStream"}
+
 var valuesLogGroupClass = []string{"STANDARD", "INFREQUENT_ACCESS"}
 
 var valuesOrderBy = []string{"LogStreamName", "LastEventTime"}
 
+var valuesStandardUnit = []string{"Seconds", "Microseconds", "Milliseconds", "Bytes", "Kilobytes", "Megabytes", "Gigabytes", "Terabytes", "Bits", "Kilobits", "Megabits", "Gigabits", "Terabits", "Percent", "Count", "Bytes/Second", "Kilobytes/Second", "Megabytes/Second", "Gigabytes/Second", "Terabytes/Second", "Bits/Second", "Kilobits/Second", "Megabits/Second", "Gigabits/Second", "Terabits/Second", "Count/Second", "None"}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLogGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLogGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLogGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLogStreamRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *CreateLogStreamRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateLogStreamRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLogGroupRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLogGroupRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLogGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLogStreamRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteLogStreamRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteLogStreamRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteMetricFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteMetricFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteRetentionPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DeleteRetentionPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteRetentionPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteSubscriptionFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteSubscriptionFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLogGroupsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLogGroupsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLogGroupsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLogStreamsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *DescribeLogStreamsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLogStreamsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMetricFiltersRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMetricFiltersRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSubscriptionFiltersRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSubscriptionFiltersRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *FilterLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *FilterLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *FilterLogEventsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetLogEventsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTagsForResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutLogEventsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutLogEventsRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutLogEventsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutMetricFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutMetricFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutRetentionPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *PutRetentionPolicyRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutRetentionPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutSubscriptionFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutSubscriptionFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *TestMetricFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TestMetricFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -50,6 +50,46 @@ func (v *DescribeLogStreamsResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *DescribeMetricFiltersResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MetricFilters != nil {
+			w.Name("metricFilters")
+			w.List()
+			for _, e := range v.MetricFilters {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("nextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeSubscriptionFiltersResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.SubscriptionFilters != nil {
+			w.Name("subscriptionFilters")
+			w.List()
+			for _, e := range v.SubscriptionFilters {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("nextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *FilterLogEventsResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -244,6 +284,102 @@ func (v *LogStream) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *MetricFilter) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.FilterName != nil {
+			w.Name("filterName")
+			w.String(*v.FilterName)
+		}
+		if v.FilterPattern != nil {
+			w.Name("filterPattern")
+			w.String(*v.FilterPattern)
+		}
+		if v.MetricTransformations != nil {
+			w.Name("metricTransformations")
+			w.List()
+			for _, e := range v.MetricTransformations {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.CreationTime != nil {
+			w.Name("creationTime")
+			w.Int(*v.CreationTime)
+		}
+		if v.LogGroupName != nil {
+			w.Name("logGroupName")
+			w.String(*v.LogGroupName)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MetricFilterMatchRecord) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.EventNumber != nil {
+			w.Name("eventNumber")
+			w.Int(*v.EventNumber)
+		}
+		if v.EventMessage != nil {
+			w.Name("eventMessage")
+			w.String(*v.EventMessage)
+		}
+		if v.ExtractedValues != nil {
+			w.Name("extractedValues")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.ExtractedValues)) {
+				e := v.ExtractedValues[k]
+				w.Name(k)
+				w.String(e)
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MetricTransformation) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MetricName != nil {
+			w.Name("metricName")
+			w.String(*v.MetricName)
+		}
+		if v.MetricNamespace != nil {
+			w.Name("metricNamespace")
+			w.String(*v.MetricNamespace)
+		}
+		if v.MetricValue != nil {
+			w.Name("metricValue")
+			w.String(*v.MetricValue)
+		}
+		if v.DefaultValue != nil {
+			w.Name("defaultValue")
+			w.Float(*v.DefaultValue)
+		}
+		if v.Dimensions != nil {
+			w.Name("dimensions")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Dimensions)) {
+				e := v.Dimensions[k]
+				w.Name(k)
+				w.String(e)
+			}
+			w.EndMap()
+		}
+		if v.Unit != nil {
+			w.Name("unit")
+			w.String(*v.Unit)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *OutputLogEvent) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -316,6 +452,58 @@ func (v *SearchedLogStream) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *SubscriptionFilter) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.FilterName != nil {
+			w.Name("filterName")
+			w.String(*v.FilterName)
+		}
+		if v.LogGroupName != nil {
+			w.Name("logGroupName")
+			w.String(*v.LogGroupName)
+		}
+		if v.FilterPattern != nil {
+			w.Name("filterPattern")
+			w.String(*v.FilterPattern)
+		}
+		if v.DestinationArn != nil {
+			w.Name("destinationArn")
+			w.String(*v.DestinationArn)
+		}
+		if v.RoleArn != nil {
+			w.Name("roleArn")
+			w.String(*v.RoleArn)
+		}
+		if v.Distribution != nil {
+			w.Name("distribution")
+			w.String(*v.Distribution)
+		}
+		if v.CreationTime != nil {
+			w.Name("creationTime")
+			w.Int(*v.CreationTime)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *TestMetricFilterResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Matches != nil {
+			w.Name("matches")
+			w.List()
+			for _, e := range v.Matches {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *CreateLogGroupResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
@@ -340,13 +528,37 @@ func (v *DeleteLogStreamResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *DeleteMetricFilterResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *DeleteRetentionPolicyResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
 }
 
 // AppendDocument implements document.Appender.
+func (v *DeleteSubscriptionFilterResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *PutMetricFilterResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PutRetentionPolicyResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *PutSubscriptionFilterResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
 }

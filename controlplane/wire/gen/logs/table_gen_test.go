@@ -49,6 +49,27 @@ var table = wiretest.Table{
 	"FilterLogEvents": func() (query.Decodable, protocol.Output) {
 		return new(logs.FilterLogEventsRequest), new(logs.FilterLogEventsResponse)
 	},
+	"PutMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutMetricFilterRequest), new(logs.PutMetricFilterResult)
+	},
+	"DescribeMetricFilters": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeMetricFiltersRequest), new(logs.DescribeMetricFiltersResponse)
+	},
+	"DeleteMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteMetricFilterRequest), new(logs.DeleteMetricFilterResult)
+	},
+	"TestMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.TestMetricFilterRequest), new(logs.TestMetricFilterResponse)
+	},
+	"PutSubscriptionFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutSubscriptionFilterRequest), new(logs.PutSubscriptionFilterResult)
+	},
+	"DescribeSubscriptionFilters": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeSubscriptionFiltersRequest), new(logs.DescribeSubscriptionFiltersResponse)
+	},
+	"DeleteSubscriptionFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteSubscriptionFilterRequest), new(logs.DeleteSubscriptionFilterResult)
+	},
 	"TagResource": func() (query.Decodable, protocol.Output) {
 		return new(logs.TagResourceRequest), new(logs.TagResourceResult)
 	},

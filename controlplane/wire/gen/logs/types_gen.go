@@ -28,9 +28,21 @@ type DeleteLogStreamRequest struct {
 	LogStreamName *string
 }
 
+// DeleteMetricFilterRequest is the structure of that name in the model.
+type DeleteMetricFilterRequest struct {
+	LogGroupName *string
+	FilterName   *string
+}
+
 // DeleteRetentionPolicyRequest is the structure of that name in the model.
 type DeleteRetentionPolicyRequest struct {
 	LogGroupName *string
+}
+
+// DeleteSubscriptionFilterRequest is the structure of that name in the model.
+type DeleteSubscriptionFilterRequest struct {
+	LogGroupName *string
+	FilterName   *string
 }
 
 // DescribeLogGroupsRequest is the structure of that name in the model.
@@ -65,6 +77,36 @@ type DescribeLogStreamsRequest struct {
 type DescribeLogStreamsResponse struct {
 	LogStreams []*LogStream
 	NextToken  *string
+}
+
+// DescribeMetricFiltersRequest is the structure of that name in the model.
+type DescribeMetricFiltersRequest struct {
+	LogGroupName     *string
+	FilterNamePrefix *string
+	NextToken        *string
+	Limit            *int64
+	MetricName       *string
+	MetricNamespace  *string
+}
+
+// DescribeMetricFiltersResponse is the structure of that name in the model.
+type DescribeMetricFiltersResponse struct {
+	MetricFilters []*MetricFilter
+	NextToken     *string
+}
+
+// DescribeSubscriptionFiltersRequest is the structure of that name in the model.
+type DescribeSubscriptionFiltersRequest struct {
+	LogGroupName     *string
+	FilterNamePrefix *string
+	NextToken        *string
+	Limit            *int64
+}
+
+// DescribeSubscriptionFiltersResponse is the structure of that name in the model.
+type DescribeSubscriptionFiltersResponse struct {
+	SubscriptionFilters []*SubscriptionFilter
+	NextToken           *string
 }
 
 // FilterLogEventsRequest is the structure of that name in the model.
@@ -161,6 +203,32 @@ type LogStream struct {
 	StoredBytes         *int64
 }
 
+// MetricFilter is the structure of that name in the model.
+type MetricFilter struct {
+	FilterName            *string
+	FilterPattern         *string
+	MetricTransformations []*MetricTransformation
+	CreationTime          *int64
+	LogGroupName          *string
+}
+
+// MetricFilterMatchRecord is the structure of that name in the model.
+type MetricFilterMatchRecord struct {
+	EventNumber     *int64
+	EventMessage    *string
+	ExtractedValues map[string]string
+}
+
+// MetricTransformation is the structure of that name in the model.
+type MetricTransformation struct {
+	MetricName      *string
+	MetricNamespace *string
+	MetricValue     *string
+	DefaultValue    *float64
+	Dimensions      map[string]string
+	Unit            *string
+}
+
 // OutputLogEvent is the structure of that name in the model.
 type OutputLogEvent struct {
 	Timestamp     *int64
@@ -182,10 +250,28 @@ type PutLogEventsResponse struct {
 	RejectedLogEventsInfo *RejectedLogEventsInfo
 }
 
+// PutMetricFilterRequest is the structure of that name in the model.
+type PutMetricFilterRequest struct {
+	LogGroupName          *string
+	FilterName            *string
+	FilterPattern         *string
+	MetricTransformations []*MetricTransformation
+}
+
 // PutRetentionPolicyRequest is the structure of that name in the model.
 type PutRetentionPolicyRequest struct {
 	LogGroupName    *string
 	RetentionInDays *int64
+}
+
+// PutSubscriptionFilterRequest is the structure of that name in the model.
+type PutSubscriptionFilterRequest struct {
+	LogGroupName   *string
+	FilterName     *string
+	FilterPattern  *string
+	DestinationArn *string
+	RoleArn        *string
+	Distribution   *string
 }
 
 // RejectedLogEventsInfo is the structure of that name in the model.
@@ -201,10 +287,32 @@ type SearchedLogStream struct {
 	SearchedCompletely *bool
 }
 
+// SubscriptionFilter is the structure of that name in the model.
+type SubscriptionFilter struct {
+	FilterName     *string
+	LogGroupName   *string
+	FilterPattern  *string
+	DestinationArn *string
+	RoleArn        *string
+	Distribution   *string
+	CreationTime   *int64
+}
+
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
 	ResourceArn *string
 	Tags        map[string]string
+}
+
+// TestMetricFilterRequest is the structure of that name in the model.
+type TestMetricFilterRequest struct {
+	FilterPattern    *string
+	LogEventMessages []string
+}
+
+// TestMetricFilterResponse is the structure of that name in the model.
+type TestMetricFilterResponse struct {
+	Matches []*MetricFilterMatchRecord
 }
 
 // UntagResourceRequest is the structure of that name in the model.
@@ -225,11 +333,23 @@ type DeleteLogGroupResult struct{}
 // DeleteLogStreamResult is the answer to DeleteLogStream, which says no more than that it succeeded.
 type DeleteLogStreamResult struct{}
 
+// DeleteMetricFilterResult is the answer to DeleteMetricFilter, which says no more than that it succeeded.
+type DeleteMetricFilterResult struct{}
+
 // DeleteRetentionPolicyResult is the answer to DeleteRetentionPolicy, which says no more than that it succeeded.
 type DeleteRetentionPolicyResult struct{}
 
+// DeleteSubscriptionFilterResult is the answer to DeleteSubscriptionFilter, which says no more than that it succeeded.
+type DeleteSubscriptionFilterResult struct{}
+
+// PutMetricFilterResult is the answer to PutMetricFilter, which says no more than that it succeeded.
+type PutMetricFilterResult struct{}
+
 // PutRetentionPolicyResult is the answer to PutRetentionPolicy, which says no more than that it succeeded.
 type PutRetentionPolicyResult struct{}
+
+// PutSubscriptionFilterResult is the answer to PutSubscriptionFilter, which says no more than that it succeeded.
+type PutSubscriptionFilterResult struct{}
 
 // TagResourceResult is the answer to TagResource, which says no more than that it succeeded.
 type TagResourceResult struct{}

@@ -288,34 +288,38 @@ var valuesRequestStatus = []string{"PENDING", "CASE_OPENED", "APPROVED", "DENIED
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAWSDefaultServiceQuotaRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetAWSDefaultServiceQuotaRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAWSDefaultServiceQuotaRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetRequestedServiceQuotaChangeRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetRequestedServiceQuotaChangeRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetRequestedServiceQuotaChangeRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetServiceQuotaRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *GetServiceQuotaRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetServiceQuotaRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListAWSDefaultServiceQuotasRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListAWSDefaultServiceQuotasRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAWSDefaultServiceQuotasRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListRequestedServiceQuotaChangeHistoryByQuotaRequest) AsksDryRun() (asked, has bool) {
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListRequestedServiceQuotaChangeHistoryByQuotaRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListRequestedServiceQuotaChangeHistoryByQuotaRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -324,43 +328,45 @@ func (v *ListRequestedServiceQuotaChangeHistoryRequest) AsksDryRun() (asked, has
 	return false, false
 }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListRequestedServiceQuotaChangeHistoryRequest) Token() (token *string, has bool) {
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListRequestedServiceQuotaChangeHistoryRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListServiceQuotasRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListServiceQuotasRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListServiceQuotasRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListServicesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListServicesRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListServicesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *ListTagsForResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RequestServiceQuotaIncreaseRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *RequestServiceQuotaIncreaseRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RequestServiceQuotaIncreaseRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *TagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
-// Token returns the client token, and whether the action has such a parameter.
-func (v *UntagResourceRequest) Token() (token *string, has bool) { return nil, false }
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -196,7 +196,7 @@ func (g *generator) traits(name string) {
 		}
 	}
 	g.printf("\n// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.\nfunc (v *%s) AsksDryRun() (asked, has bool) { return %s }\n", name, dryRun)
-	g.printf("\n// Token returns the client token, and whether the action has such a parameter.\nfunc (v *%s) Token() (token *string, has bool) { return %s }\n", name, token)
+	g.printf("\n// Idempotency returns the client token, and whether the action has such a parameter.\nfunc (v *%s) Idempotency() (token *string, has bool) { return %s }\n", name, token)
 }
 
 // operations emits the service's descriptor and the names of all actions that it has.

@@ -29,6 +29,8 @@ provider "aws" {
     autoscaling = var.endpoint
     cloudwatch  = var.endpoint
     elbv2       = var.endpoint
+    logs        = var.endpoint
+    sns         = var.endpoint
   }
   default_tags {
     tags = { made-by = "terraform" }

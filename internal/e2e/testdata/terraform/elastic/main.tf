@@ -36,11 +36,26 @@ resource "aws_lb_target_group" "web" {
   }
 }
 
+resource "aws_ssm_parameter" "clients" {
+  name  = "clients"
+  type  = "String"
+  value = split("-----BEGIN PRIVATE", file("web.pem"))[0]
+}
+
+resource "aws_lb_trust_store" "clients" {
+  ca_certificates_bundle_s3_bucket = "ssm"
+  ca_certificates_bundle_s3_key    = aws_ssm_parameter.clients.name
+}
+
 resource "aws_lb_listener" "web" {
   load_balancer_arn = aws_lb.web.arn
   port              = 443
   protocol          = "HTTPS"
   certificate_arn   = aws_acm_certificate.web.arn
+  mutual_authentication {
+    mode            = "verify"
+    trust_store_arn = aws_lb_trust_store.clients.arn
+  }
   default_action {
     type             = "forward"
     target_group_arn = aws_lb_target_group.web.arn
@@ -173,7 +188,53 @@ resource "aws_cloudwatch_metric_alarm" "busy" {
   evaluation_periods  = 2
   comparison_operator = "GreaterThanThreshold"
   threshold           = 80
-  alarm_actions       = [aws_autoscaling_policy.more.arn]
+  alarm_actions       = [aws_autoscaling_policy.more.arn, aws_sns_topic.pages.arn]
+}
+
+resource "aws_sns_topic" "pages" {
+  display_name = "Pages ${var.size}"
+}
+
+resource "aws_sns_topic_subscription" "pager" {
+  topic_arn              = aws_sns_topic.pages.arn
+  protocol               = "https"
+  endpoint               = "https://127.0.0.1:1/pager"
+  endpoint_auto_confirms = true
+}
+
+resource "aws_autoscaling_notification" "failures" {
+  group_names   = [aws_autoscaling_group.web.name]
+  notifications = ["autoscaling:EC2_INSTANCE_LAUNCH_ERROR"]
+  topic_arn     = aws_sns_topic.pages.arn
+}
+
+resource "aws_autoscaling_policy" "ahead" {
+  name                   = "ahead"
+  autoscaling_group_name = aws_autoscaling_group.web.name
+  policy_type            = "PredictiveScaling"
+  predictive_scaling_configuration {
+    metric_specification {
+      target_value = 20 * var.size
+      predefined_metric_pair_specification {
+        predefined_metric_type = "ASGCPUUtilization"
+      }
+    }
+  }
+}
+
+resource "aws_cloudwatch_log_group" "web" {
+  retention_in_days = 7
+}
+
+resource "aws_cloudwatch_log_metric_filter" "errors" {
+  name           = "errors"
+  log_group_name = aws_cloudwatch_log_group.web.name
+  pattern        = "ERROR"
+  metric_transformation {
+    namespace = "App"
+    name      = "Errors"
+    value     = var.size
+  }
 }
 
 resource "aws_autoscaling_schedule" "morning" {
@@ -207,5 +268,15 @@ resource "aws_ec2_fleet" "batch" {
   target_capacity_specification {
     default_target_capacity_type = "spot"
     total_target_capacity        = 0
+  }
+}
+
+resource "aws_spot_fleet_request" "batch" {
+  iam_fleet_role  = "arn:aws:iam::123456789012:role/fleet"
+  target_capacity = 0
+  launch_specification {
+    ami           = var.image
+    instance_type = "t3.nano"
+    subnet_id     = aws_subnet.web[0].id
   }
 }

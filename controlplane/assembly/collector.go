@@ -1,0 +1,47 @@
+package assembly
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/micacloud/mica/controlplane/consensus"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+)
+
+// collector gives /metrics the state of the log and how full hosts are, as this server knows them.
+type collector struct{ node *consensus.Node }
+
+// Describe implements prometheus.Collector. What there is depends on the hosts, so it promises nothing.
+func (collector) Describe(chan<- *prometheus.Desc) {}
+
+// Collect implements prometheus.Collector.
+func (c collector) Collect(to chan<- prometheus.Metric) {
+	var names, values []string
+	gauge := func(name, help string, value float64) {
+		to <- prometheus.MustNewConstMetric(prometheus.NewDesc("mica_"+name, help, names, nil), prometheus.GaugeValue, value, values...)
+	}
+	one := map[bool]float64{true: 1}
+	s, v := c.node.Status(), c.node.Stale()
+	gauge("log_leader", "1 if this server leads.", one[c.node.Leader()])
+	gauge("log_term", "Raft's term. It grows with each election.", float64(s.Term))
+	gauge("log_committed_index", "The newest entry that this server knows to be committed.", float64(s.Commit))
+	gauge("log_applied_index", "The newest entry that is in this server's state.", float64(s.Applied))
+	gauge("log_waiting_updates", "Updates that wait for their turn on the leader.", float64(s.Waiting))
+	const mib = 1 << 20
+	names = []string{"host", "host_id", "zone"}
+	for h := range store.Hosts.List(v) {
+		used := store.HostUsage.Get(v, h.ID)
+		if values = []string{h.Name, h.ID, h.Zone}; used == nil {
+			used = new(model.HostUsage)
+		}
+		gauge("host_up", "1 while the host's agent is heard.", one[h.Up])
+		gauge("host_ready", "1 unless the host says that it cannot start guests, as when libvirt is away or a disk is full.", one[h.Unready == ""])
+		gauge("host_guests", "Guests that are placed on the host.", float64(used.Boots))
+		gauge("host_vcpus", "The host's processors, before overcommit.", float64(h.VCPUs))
+		gauge("host_vcpus_used", "vCPUs of its guests.", float64(used.VCPUs))
+		gauge("host_memory_bytes", "Memory that the host has for guests, before overcommit.", float64(h.MemoryMiB)*mib)
+		gauge("host_memory_used_bytes", "Memory of its guests.", float64(used.MemoryMiB)*mib)
+		gauge("host_disk_bytes", "The size of the disk that has its volumes.", float64(h.DiskMiB)*mib)
+		gauge("host_disk_free_bytes", "What is free of that disk.", float64(h.FreeMiB)*mib)
+	}
+}

@@ -1,0 +1,107 @@
+package logs
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+var (
+	// A pattern's parts end at commas outside of quotes. A message's fields end at spaces outside of quotes and brackets.
+	patternPart  = regexp.MustCompile(`(?:` + quoted + `|[^,])+`)
+	messageField = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|\S+`)
+	fieldName    = regexp.MustCompile(`^\w+`)
+)
+
+// gap stands for any number of fields.
+const gap = "..."
+
+// parseFieldPattern reads one such as [ip, ..., status = 4*, bytes > 1000].
+func parseFieldPattern(text string) (pattern, error) {
+	inner, closed := strings.CutSuffix(text[1:], "]")
+	if !closed {
+		return pattern{}, errors.New("a closing ] is missing")
+	}
+	var names []string
+	var conditions []condition
+	for _, part := range patternPart.FindAllString(inner, -1) {
+		part = strings.TrimSpace(part)
+		name := fieldName.FindString(part)
+		switch {
+		case part == gap && !slices.Contains(names, gap):
+			name = gap
+		case name == "":
+			return pattern{}, fmt.Errorf("the name of a field, or one ..., is expected at %.20q", part)
+		case name != part:
+			p := &jsonParser{rest: part, bare: true}
+			conditions = append(conditions, p.joined("||"))
+			if p.err != nil || strings.TrimSpace(p.rest) != "" {
+				return pattern{}, fmt.Errorf("a comparison such as status = 404 is expected at %.20q", part)
+			}
+		}
+		names = append(names, name)
+	}
+	out := pattern{fields: func(message string) map[string]string { return split(names, message) }}
+	out.matches = func(message string) bool {
+		fields, document := out.fields(message), map[string]any{}
+		for name, value := range fields {
+			if n, err := strconv.ParseFloat(value, 64); err == nil && strconv.FormatFloat(n, 'f', -1, 64) == value {
+				document[name[1:]] = n
+			} else {
+				document[name[1:]] = value
+			}
+		}
+		return fields != nil && !slices.ContainsFunc(conditions, func(c condition) bool { return !c(document) })
+	}
+	return out, nil
+}
+
+// split names the fields of a message; nil if it has too few. Those of the gap get their numbers. Without a gap the last name takes the rest.
+func split(names []string, message string) map[string]string {
+	places, at := messageField.FindAllStringIndex(message, -1), slices.Index(names, gap)
+	if len(names) == 0 {
+		names, at = []string{gap}, 0
+	}
+	if at >= 0 {
+		var numbers []string
+		for n := range max(0, len(places)-len(names)+1) {
+			numbers = append(numbers, strconv.Itoa(at+n+1))
+		}
+		names = slices.Concat(names[:at], numbers, names[at+1:])
+	}
+	if len(places) < len(names) {
+		return nil
+	}
+	out := map[string]string{}
+	for n, name := range names {
+		value := message[places[n][0]:places[n][1]]
+		if n == len(names)-1 && len(places) > len(names) {
+			value = message[places[n][0]:]
+		} else if ends := value[:1] + value[len(value)-1:]; len(value) > 1 && (ends == `""` || ends == "[]") {
+			value = value[1 : len(value)-1]
+		}
+		out["$"+name] = value
+	}
+	return out
+}
+
+// field returns what a selector names in a message: $.a.b of JSON, or $status of the pattern's fields.
+func (p pattern) field(message, selector string) (value string, found bool) {
+	path, isJSON := strings.CutPrefix(selector, "$.")
+	if !isJSON {
+		if p.fields != nil {
+			value, found = p.fields(message)[selector]
+		}
+		return value, found
+	}
+	var document any
+	if json.Unmarshal([]byte(message), &document) != nil {
+		return "", false
+	}
+	v, found := lookUp(document, steps(path))
+	return fmt.Sprint(v), found && v != nil
+}

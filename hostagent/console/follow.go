@@ -1,0 +1,51 @@
+package console
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"regexp"
+	"strings"
+)
+
+// Follower reads a console's log as it grows. The zero value begins with the last MaxTail bytes.
+type Follower struct {
+	file os.FileInfo
+	at   int64
+}
+
+// SkipTo has it begin with what is written from now on.
+func (f *Follower) SkipTo(path string) {
+	if info, err := os.Stat(path); err == nil {
+		f.file, f.at = info, info.Size()
+	}
+}
+
+// escapes are a terminal's control sequences, and single control characters other than tab and newline.
+var escapes = regexp.MustCompile(`\x1b\[[0-9;?=]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]`)
+
+// Lines returns the whole lines that are new, as plain text. Of more than MaxTail bytes it returns the last.
+func (f *Follower) Lines(path string) (out []string, err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+	if f.file == nil || !os.SameFile(f.file, info) || info.Size() < f.at { // it was rotated, or begun again
+		f.at = 0
+	}
+	f.file, f.at = info, max(f.at, info.Size()-MaxTail)
+	text, err := io.ReadAll(io.NewSectionReader(file, f.at, info.Size()-f.at))
+	text = text[:bytes.LastIndexByte(text, '\n')+1]
+	f.at += int64(len(text))
+	for line := range strings.Lines(string(text)) {
+		if line = strings.TrimRight(escapes.ReplaceAllString(strings.ToValidUTF8(line, "\uFFFD"), ""), " \n"); line != "" {
+			out = append(out, line)
+		}
+	}
+	return out, err
+}
