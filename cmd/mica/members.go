@@ -173,7 +173,7 @@ func clusterRemoveCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "remove SERVER|HOST", Short: "Shut a server or a host out, for good", Args: cobra.ExactArgs(1),
 		Long: "Shut a server or a host out: its certificate is refused from now on, on connections that are open too, and\n" +
-			"a server loses its vote. A server that the quorum needs stays. To come back it joins anew, with an empty\n" +
+			"a server loses its vote. A server that the quorum needs stays. To come back it joins again, with an empty\n" +
 			"data directory. What runs on a host is not touched: stop or move it first.\n" +
 			"A server keeps the key of the cluster's authority on its disk: `mica cluster authority replace` makes that useless.",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -26,7 +26,7 @@ func clusterBackupCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "backup FILE|FOLDER", Short: "Write the whole state to a file", Args: cobra.ExactArgs(1),
 		Long: "Write the state, with all that was answered before, to a file with a checksum; in a folder it gets a name with the\n" +
-			"time. It has what opens doors, such as the secrets of access keys: keep it safe. Images and volumes, and the\n" +
+			"time. It has secrets, such as those of access keys: keep it safe. Images and volumes, and the\n" +
 			"authority's key, are not in it, nor is the key file that seals secrets (--key-file): keep a copy of that elsewhere.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := newAdminClient(cmd)
@@ -211,7 +211,7 @@ const recoverWarning = `This makes the server of %s the only one of its cluster,
   - Changes that the lost servers had committed, and this one had not heard of, are gone.
   - Changes in its log that were never committed become committed.
   - The other servers must never run again with what they have: stop them, and empty their data
-    directories before they join anew.
+    directories before they join again.
 
 If a majority of the servers can still be started, start them instead. To go on, end the server here and say --yes.
 `

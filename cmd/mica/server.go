@@ -65,7 +65,7 @@ type serverProcess struct {
 	bg        *group
 	fronts    *group
 	listeners []net.Listener     // of the API, HTTPS last
-	visitors  *dispatch.Visitors // guests' door
+	visitors  *dispatch.Visitors // where guests reach the API
 	cluster   *cluster.Cluster   // nil for a server that takes no others
 	mark      *cluster.LogMark
 	id        string
@@ -317,7 +317,7 @@ func (s *serverProcess) closeDoors() {
 	}
 }
 
-// serve opens the admin socket's door, and the API's when the state is as new as the
+// serve answers on the admin socket, and on the API's listeners when the state is as new as the
 // cluster's: before that, known keys would look unknown.
 func (s *serverProcess) serve(ctx context.Context) error {
 	cert, err := s.ca.Server(s.certNames()...)
@@ -328,7 +328,7 @@ func (s *serverProcess) serve(ctx context.Context) error {
 		https := &s.listeners[len(s.listeners)-1]
 		*https = server.TLS(*https, cert.GetCertificate)
 	}
-	doors := append(slices.Clone(s.listeners), server.TLS(s.visitors, cert.GetCertificate))
+	listeners := append(slices.Clone(s.listeners), server.TLS(s.visitors, cert.GetCertificate))
 	admin, err := server.Listen(s.cfg.adminSocket())
 	if err != nil {
 		return err
@@ -343,7 +343,7 @@ func (s *serverProcess) serve(ctx context.Context) error {
 	fronts.wg.Go(func() {
 		if s.catchUp(c) {
 			s.sealer.Await(c)
-			s.end(s.front.Serve(c, doors...))
+			s.end(s.front.Serve(c, listeners...))
 		}
 	})
 	return nil
@@ -455,7 +455,7 @@ func (s *serverProcess) readLog(ctx context.Context, fn func(any) error) error {
 }
 
 // withoutSecrets returns a row as it may be shown: who changed what is in the audit
-// trail, what opens doors is not.
+// trail, secrets are not.
 func withoutSecrets(row any) any {
 	const hidden = "(hidden)"
 	switch r := row.(type) {

@@ -65,7 +65,7 @@ func TestFindLog(t *testing.T) {
 		}, err: "another log", lost: true},
 		{name: "an older program's log", world: place.begin, older: true, begin: true},
 		{name: "an older program's log is gone", world: func(place) {}, older: true, err: "no log", lost: true},
-		{name: "begun anew on purpose", world: func(p place) {
+		{name: "begun again on purpose", world: func(p place) {
 			p.run()
 			p.do(os.RemoveAll(p.log))
 			p.do(WriteMark(p.data, new(LogMark)))

@@ -265,7 +265,7 @@ func (d *protocolListener) Close() error {
 // Addr implements net.Listener.
 func (d *protocolListener) Addr() net.Addr { return d.port.address }
 
-// Credentials tell a gRPC server on Door(join.ProtoGRPC) who calls: the handshake was
+// Credentials tell a gRPC server on Listener(join.ProtoGRPC) who calls: the handshake was
 // done by the port.
 func Credentials() credentials.TransportCredentials { return doorCredentials{} }
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus/benchkit"
 	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/internal/bench/raftbench"
 	"github.com/micacloud/mica/internal/pki"
 )
 
@@ -42,7 +42,7 @@ func TestReplayedReplacementsChangeNothing(t *testing.T) {
 // TestOnlyACurrentServerHearsOfAnAdoption: a host says once that it has its new certificate. A server that may be behind must not
 // answer that no replacement is under way, or the host stays missing for good.
 func TestOnlyACurrentServerHearsOfAnAdoption(t *testing.T) {
-	n, err := benchkit.OpenNode(t.TempDir())
+	n, err := raftbench.OpenNode(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -50,7 +50,7 @@ func TestWhatHostsAreToldOfMembers(t *testing.T) {
 	}
 	write(func(tx *store.Tx) error { return store.Accounts.Put(tx, &model.Account{ID: "1"}) })
 	if s.servers(db.Stale()) != first {
-		t.Error("made anew for a change of something else")
+		t.Error("made again for a change of something else")
 	}
 	write(func(tx *store.Tx) error {
 		return store.Authorities.Put(tx, &model.Authority{ID: "new", Old: "old", Dropped: time.Unix(2, 0)})

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -54,7 +55,7 @@ func checkBootMode(mode, tpm string, secure bool) error {
 	case tpm != "" && tpm != tpm20:
 		return invalid(tpm, "tpmSupport", tpm20)
 	case (tpm != "" || secure) && mode != bootUEFI:
-		return apierr.New("InvalidParameterCombination", "A TPM and Secure Boot need the boot mode 'uefi'; it is '%s'.", nonEmpty(mode, bootBIOS))
+		return apierr.New("InvalidParameterCombination", "A TPM and Secure Boot need the boot mode 'uefi'; it is '%s'.", cmp.Or(mode, bootBIOS))
 	}
 	return nil
 }
@@ -65,7 +66,7 @@ func (a *API) placeByFirmware(c *action.Call, l *launch, r schedule.Request) (sc
 	view := lifecycle.View(c, c.Region, a.deps.Placement)
 	r.Firmware = l.firmware
 	place, why := schedule.Place(view, r)
-	if len(place.Spots) == 0 && len(l.firmware) > 0 && l.image.BootMode == bootPreferUEFI {
+	if len(place.Assignments) == 0 && len(l.firmware) > 0 && l.image.BootMode == bootPreferUEFI {
 		l.firmware, r.Firmware = nil, nil
 		place, why = schedule.Place(view, r)
 	}

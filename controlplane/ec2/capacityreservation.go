@@ -143,7 +143,7 @@ func (a *API) zoneOf(c *action.Call, name, id string) (string, error) {
 // addSlots finds room for n more instances of a reservation: for all of them or none.
 func (a *API) addSlots(c *action.Call, row *model.CapacityReservation, n int) error {
 	place, why := schedule.Place(lifecycle.View(c, c.Region, a.deps.Placement), lifecycle.SlotRequest(row, n, n))
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		return noCapacity(row.InstanceType, []string{row.Zone}, why)
 	}
 	return lifecycle.AddSlots(c.Tx, row.ID, lifecycle.HostsOf(place)...)

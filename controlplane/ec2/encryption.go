@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"net/http"
@@ -27,7 +28,7 @@ func (a *API) registerEncryption(r *wire.Registry[*action.Call]) {
 		return &gen.DisableEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(false)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.Encrypted = false })
 	})
 	wire.Handle(r, wire.Spec{Name: "GetEbsDefaultKmsKeyId", Resource: "account"}, func(c *action.Call, _ *gen.GetEbsDefaultKmsKeyIdRequest) (*gen.GetEbsDefaultKmsKeyIdResult, error) {
-		return &gen.GetEbsDefaultKmsKeyIdResult{KmsKeyId: new(nonEmpty(ebsDefaults(c).KMSKey, envelope.EBSAlias))}, nil
+		return &gen.GetEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(ebsDefaults(c).KMSKey, envelope.EBSAlias))}, nil
 	})
 	wire.Handle(r, change("ModifyEbsDefaultKmsKeyId"), a.modifyDefaultKey)
 	wire.Handle(r, change("ResetEbsDefaultKmsKeyId"), func(c *action.Call, _ *gen.ResetEbsDefaultKmsKeyIdRequest) (*gen.ResetEbsDefaultKmsKeyIdResult, error) {
@@ -47,7 +48,7 @@ func (a *API) modifyDefaultKey(c *action.Call, in *gen.ModifyEbsDefaultKmsKeyIdR
 		}
 		arn = k.ARN()
 	}
-	return &gen.ModifyEbsDefaultKmsKeyIdResult{KmsKeyId: new(nonEmpty(arn, envelope.EBSAlias))}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = arn })
+	return &gen.ModifyEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(arn, envelope.EBSAlias))}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = arn })
 }
 
 // ebsDefaults are the caller's for new volumes in the region.
@@ -204,7 +205,7 @@ func (e encryption) ownKey(c *action.Call, from *model.Snapshot, copied bool) *m
 	if said == "" && from != nil && !copied {
 		said = from.KMSKey
 	}
-	k := envelope.Find(c, c.Account, c.Region, nonEmpty(said, ebsDefaults(c).KMSKey))
+	k := envelope.Find(c, c.Account, c.Region, cmp.Or(said, ebsDefaults(c).KMSKey))
 	if k == nil || k.Managed {
 		return nil
 	}

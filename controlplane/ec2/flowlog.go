@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -261,7 +262,7 @@ func toFlowLog(f *model.FlowLog) *gen.FlowLog {
 		DeliverLogsPermissionArn: str(f.Role), DeliverCrossAccountRole: str(f.CrossAccountRole),
 		FlowLogId: &f.ID, FlowLogStatus: new("ACTIVE"), DeliverLogsStatus: new("SUCCESS"), CreationTime: &f.Created,
 		ResourceId: &f.Resource, TrafficType: &f.Traffic, LogDestinationType: &f.DestinationType, LogGroupName: str(f.LogGroup),
-		LogDestination: str(f.LogDestination), LogFormat: new(nonEmpty(f.Format, defaultFlowFormat)),
+		LogDestination: str(f.LogDestination), LogFormat: new(cmp.Or(f.Format, defaultFlowFormat)),
 		MaxAggregationInterval: new(int64(f.Interval)), Tags: tagsOrEmpty(f.Tags),
 	}
 	if f.DestinationType == toBucket {

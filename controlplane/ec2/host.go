@@ -89,11 +89,11 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		Account: c.Account, Zones: []string{*in.AvailabilityZone}, Arch: kind.Arch, Accel: kind.Accel,
 		VCPUs: kind.VCPUs, MemoryMiB: kind.MemoryMiB, Min: n, Max: n, Tenancy: schedule.Whole,
 	})
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		return nil, apierr.WithStatus(500, "InsufficientHostCapacity", "There is not enough capacity to fulfill your Dedicated Host request.").Because(why.String())
 	}
 	out := &gen.AllocateHostsResult{}
-	for _, spot := range place.Spots {
+	for _, spot := range place.Assignments {
 		d := &model.DedicatedHost{
 			ID: ids.New(ids.DedicatedHost), Owned: owner(c), Zone: place.Zone, Host: spot.Host,
 			InstanceType: val(in.InstanceType), InstanceFamily: val(in.InstanceFamily), AutoPlacement: orDefault(in.AutoPlacement, "on"),

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"encoding/base64"
 	"iter"
 	"slices"
@@ -78,7 +79,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	i := &model.Image{
 		ID: ids.New(ids.Image), Owned: in.Owner, Name: in.Name, Description: in.Description,
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes,
-		Arch: nonEmpty(in.Arch, "x86_64"), RootDevice: nonEmpty(in.RootDevice, "/dev/xvda"), BootMode: nonEmpty(in.BootMode, bootBIOS), SecureBoot: in.SecureBoot, TPM: in.TPM,
+		Arch: cmp.Or(in.Arch, "x86_64"), RootDevice: cmp.Or(in.RootDevice, "/dev/xvda"), BootMode: cmp.Or(in.BootMode, bootBIOS), SecureBoot: in.SecureBoot, TPM: in.TPM,
 		SnapshotID: ids.New(ids.Snapshot), ENASupport: true, Public: in.Public, State: imageAvailable,
 		Created: tx.Now(), Tags: in.Tags.Clone(),
 	}
@@ -321,7 +322,7 @@ func toImage(i *imageRow) *gen.Image {
 		ImageType: new("machine"), Public: &i.Public, OwnerId: &i.Account, PlatformDetails: new("Linux/UNIX"), UsageOperation: new("RunInstances"),
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
-		BootMode: str(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(nonEmpty(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
+		BootMode: str(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
 		ImageAllowed: i.allowed, SourceImageId: str(i.OfImage), SourceImageRegion: str(i.OfRegion), SourceInstanceId: str(i.OfInstance),
 	}
 	if i.Description != "" {
@@ -395,7 +396,7 @@ func (a *API) describeImageAttribute(c *action.Call, in *gen.DescribeImageAttrib
 	case "imdsSupport":
 		out.ImdsSupport = value(i.IMDSSupport)
 	case "deregistrationProtection":
-		out.DeregistrationProtection = value(nonEmpty(i.Protection, unprotected))
+		out.DeregistrationProtection = value(cmp.Or(i.Protection, unprotected))
 	default:
 		return nil, noAttribute(*in.Attribute)
 	}
@@ -539,11 +540,4 @@ func permissionChange(add, remove []*gen.LaunchPermission) (func(*model.Image), 
 func accountID(s string) bool {
 	_, err := strconv.ParseUint(s, 10, 64)
 	return err == nil && len(s) == 12
-}
-
-func nonEmpty(s, def string) string {
-	if s == "" {
-		return def
-	}
-	return s
 }

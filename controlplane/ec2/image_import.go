@@ -105,7 +105,7 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 		return nil, err
 	}
 	shown.Description = val(in.DiskContainer.Description)
-	s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: nonEmpty(t.Description, "Created by the task "+t.ID), Import: from})
+	s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: cmp.Or(t.Description, "Created by the task "+t.ID), Import: from})
 	if err != nil {
 		return nil, err
 	}

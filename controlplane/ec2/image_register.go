@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
@@ -84,7 +85,7 @@ func refuseRegister(in *gen.RegisterImageRequest) error {
 
 // contentOf returns the image whose snapshot the root device is to be made of.
 func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, error) {
-	root, snapshot := nonEmpty(val(in.RootDeviceName), "/dev/xvda"), ""
+	root, snapshot := cmp.Or(val(in.RootDeviceName), "/dev/xvda"), ""
 	for _, m := range in.BlockDeviceMappings {
 		switch {
 		case m.NoDevice != nil || m.VirtualName != nil:

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"iter"
 	"strconv"
 
@@ -103,7 +104,7 @@ func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string)
 				continue
 			}
 			if done += s.Progress; s.State == model.SnapshotPending && stage == "" {
-				stage = nonEmpty(s.Import.Stage, "pending")
+				stage = cmp.Or(s.Import.Stage, "pending")
 			}
 		}
 		done /= len(t.Disks)

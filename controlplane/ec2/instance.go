@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"encoding/base64"
 	"iter"
 	"slices"
@@ -226,7 +227,7 @@ func bootMode(i *instanceRow) []string {
 	return nil
 }
 
-func autoRecovery(i *instanceRow) string { return nonEmpty(i.AutoRecovery, "default") }
+func autoRecovery(i *instanceRow) string { return cmp.Or(i.AutoRecovery, "default") }
 
 func (a *API) cpuOptions(i *instanceRow) *gen.CpuOptions {
 	if t := a.deps.Types.Get(i.Type); t != nil {

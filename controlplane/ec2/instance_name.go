@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
@@ -91,7 +92,7 @@ func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOpt
 	switch {
 	case primary == nil:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is %s: it has no name any more.", i.ID, i.state.Name)
-	case nonEmpty(was, model.NameByAddress) != next.Hostname && i.state != model.StateStopped:
+	case cmp.Or(was, model.NameByAddress) != next.Hostname && i.state != model.StateStopped:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
 	}
 	next.HostPrivateDNS = privateLabel(&next, primary)

@@ -141,12 +141,12 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, kind *InstanceType) 
 	switch {
 	case i.Placement.Target != "" && elsewhere < 0:
 		return schedule.Assignment{}, reservationExceeded(i.Placement.Target)
-	case len(place.Spots) == 0 && i.Placement.Tenancy != tenancyHost:
+	case len(place.Assignments) == 0 && i.Placement.Tenancy != tenancyHost:
 		return schedule.Assignment{}, noCapacity(i.Type, zones, why)
-	case len(place.Spots) == 0:
+	case len(place.Assignments) == 0:
 		return schedule.Assignment{}, noRoom(i.Placement, i.Type, zones, why)
 	}
-	spot := place.Spots[0]
+	spot := place.Assignments[0]
 	if spot.Reservation == "" && elsewhere >= 0 {
 		spot.Reservation = request.Slots[elsewhere].Reservation
 	}
@@ -162,10 +162,10 @@ func (a *API) placeNearVolumes(c *action.Call, i *model.Instance, request schedu
 			request.Hosts = both(among, hosts)
 		}
 		found, reason := schedule.Place(lifecycle.View(c, c.Region, a.deps.Placement), request)
-		if n == 0 || len(found.Spots) > 0 {
+		if n == 0 || len(found.Assignments) > 0 {
 			place, why = found, reason
 		}
-		if len(found.Spots) > 0 {
+		if len(found.Assignments) > 0 {
 			return place, why
 		}
 	}

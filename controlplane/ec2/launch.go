@@ -105,12 +105,12 @@ func (a *API) launchAt(c *action.Call, l *launch, place schedule.Placement) (*ge
 	if err := a.settleNetwork(l, c, place.Zone); err != nil {
 		return nil, err
 	}
-	l.ids = ascending(len(place.Spots))
+	l.ids = ascending(len(place.Assignments))
 	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: owner(c), Created: c.Now()}
 	if err := store.Reservations.Put(c.Tx, res); err != nil {
 		return nil, err
 	}
-	for index, spot := range place.Spots {
+	for index, spot := range place.Assignments {
 		if err := a.launchOne(c, l, res.ID, index, spot); err != nil {
 			return nil, err
 		}
@@ -314,18 +314,18 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 	request.Hosts = both(request.Hosts, near)
 	place, why := a.placeByFirmware(c, l, request)
 	if l.spot != nil {
-		place.Spots = place.Spots[:min(len(place.Spots), spare[place.Zone])]
-	} else if len(place.Spots) == 0 {
+		place.Assignments = place.Assignments[:min(len(place.Assignments), spare[place.Zone])]
+	} else if len(place.Assignments) == 0 {
 		request.Firmware = l.firmware
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		return place, noRoom(l.place, l.kind.Name, zones, why)
 	}
-	if free := l.freeAddresses(c, place.Zone); len(place.Spots) > free {
-		place.Spots = place.Spots[:free]
+	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
+		place.Assignments = place.Assignments[:free]
 	}
-	place.Spots, err = a.paid(c, l, place.Spots)
+	place.Assignments, err = a.paid(c, l, place.Assignments)
 	return place, err
 }
 

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/action"
@@ -27,8 +28,8 @@ const (
 	tenancyHost      = "host"
 )
 
-func tenancy(p model.Placement) string  { return nonEmpty(p.Tenancy, tenancyDefault) }
-func affinity(p model.Placement) string { return nonEmpty(p.Affinity, "default") }
+func tenancy(p model.Placement) string  { return cmp.Or(p.Tenancy, tenancyDefault) }
+func affinity(p model.Placement) string { return cmp.Or(p.Affinity, "default") }
 
 // resolvePlacement reads what a launch asks of the hosts.
 func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, err error) {
@@ -263,7 +264,7 @@ func placementFields() map[string]instanceField {
 			if i.Placement.Target != "" {
 				return nil
 			}
-			return stringValue(nonEmpty(i.Placement.Preference, "open"))
+			return stringValue(cmp.Or(i.Placement.Preference, "open"))
 		},
 		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-id": func(i *instanceRow) []string { return stringValue(i.Placement.Target) },
 	}

@@ -252,7 +252,7 @@ func toPermissions(reader store.Reader, rules []*model.SecurityRule) []*gen.IpPe
 }
 
 // sourceAccount is whose the source group of a rule is.
-func sourceAccount(r *model.SecurityRule) string { return nonEmpty(r.SourceAccount, r.Account) }
+func sourceAccount(r *model.SecurityRule) string { return cmp.Or(r.SourceAccount, r.Account) }
 
 // pairOf shows a rule's source group; of one in another VPC also how that is reached.
 func pairOf(reader store.Reader, r *model.SecurityRule) *gen.UserIdGroupPair {

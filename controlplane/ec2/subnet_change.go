@@ -176,4 +176,4 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 }
 
 // hostnameType is how a subnet's instances are named.
-func hostnameType(s *model.Subnet) string { return nonEmpty(s.Hostname, model.NameByAddress) }
+func hostnameType(s *model.Subnet) string { return cmp.Or(s.Hostname, model.NameByAddress) }

@@ -74,7 +74,7 @@ func TestIndexIsWhatHostsAre(t *testing.T) {
 			default:
 				update(func(tx *store.Tx) error {
 					p, _ := schedule.Place(View(tx, "r", policy), schedule.Request{Zones: []string{"ra", "rb"}, Arch: "x86_64", VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Min: 1, Max: 5})
-					for k, s := range p.Spots {
+					for k, s := range p.Assignments {
 						if err := BeginIn(tx, &model.Instance{ID: fmt.Sprint("i-", n, "-", k), Epoch: 1}, size, s); err != nil {
 							return err
 						}

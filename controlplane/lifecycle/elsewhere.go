@@ -86,13 +86,13 @@ func PlaceAnew(tx *store.Tx, id string, policy schedule.Policy) error {
 	attempts := append(slices.Clone(old.Attempts), model.Attempt{Host: old.Host, Reason: old.Reason})
 	request := placeAgain(tx, i, old, attempts)
 	place, why := schedule.Place(View(tx, i.Region, policy), request)
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		if backWithin(tx, i, backSoon) {
 			return nil
 		}
 		return nowhere(tx, i, old, why.String())
 	}
-	spot := place.Spots[0]
+	spot := place.Assignments[0]
 	if r := store.CapacityReservations.Get(tx, old.Reservation); spot.Reservation == "" && r != nil && r.State == model.ReservationActive && r.Available() > 0 {
 		spot.Reservation = r.ID
 	}

@@ -39,10 +39,10 @@ func (w *world) failed(id string, why model.Reason) *model.Boot {
 		b := Boot(tx, store.Instances.Get(tx, id))
 		return ReportBoot(tx, b.Host, BootReport{Instance: id, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
 	})
-	return w.anew(id)
+	return w.again(id)
 }
 
-func (w *world) anew(id string) *model.Boot {
+func (w *world) again(id string) *model.Boot {
 	w.update(func(tx *store.Tx) error {
 		if err := PlaceAnew(tx, id, schedule.Policy{}); err != nil {
 			return err
@@ -79,9 +79,9 @@ func TestPlacedAnew(t *testing.T) {
 	if u := usage(w.view(), "host-1"); u.Boots != 0 || u.MemoryMiB != 0 {
 		t.Errorf("host-1 still holds %+v", u)
 	}
-	b := w.anew("i")
+	b := w.again("i")
 	if b.Host != "host-2" || b.Epoch != 2 || !b.IsFirst() || len(b.Attempts) != 1 || !strings.Contains(b.Placement, "host-1 could not start it") {
-		t.Fatalf("placed anew as %+v", b)
+		t.Fatalf("placed again as %+v", b)
 	}
 	w.wantState("i", "pending")
 	if now := w.public("i"); now != address || address == "invalid IP" {
@@ -95,8 +95,8 @@ func TestPlacedAnew(t *testing.T) {
 	}
 	w.runs("i")
 	w.wantState("i", "running")
-	if b := w.anew("i"); b.Epoch != 2 {
-		t.Errorf("one that runs was placed anew: %+v", b)
+	if b := w.again("i"); b.Epoch != 2 {
+		t.Errorf("one that runs was placed again: %+v", b)
 	}
 }
 
@@ -140,7 +140,7 @@ func TestNowhereElse(t *testing.T) {
 		w.failed("i", diskFull)
 		w.wantState("i", "pending")
 		time.Sleep(backSoon)
-		w.anew("i")
+		w.again("i")
 		w.wantState("i", "terminated")
 		r := model.StateReasonOf(w.instance("i"))
 		if r.Code != codeDiskFull || !strings.HasSuffix(r.Message, "disk is full; no other host can take it") {
@@ -172,7 +172,7 @@ func TestStartStaysWithItsVolume(t *testing.T) {
 		}
 		w.wantState("i", "pending")
 		if b.Host != "host-2" || b.IsFirst() {
-			t.Errorf("placed anew as %+v", b)
+			t.Errorf("placed again as %+v", b)
 		}
 	}
 }
@@ -185,8 +185,8 @@ func TestStoppedWhileItWaits(t *testing.T) {
 		return ReportBoot(tx, "host-1", BootReport{Instance: "i", Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: diskFull})
 	})
 	w.stop("i", false)
-	if b := w.anew("i"); b.Epoch != 1 {
-		t.Errorf("it was placed anew: %+v", b)
+	if b := w.again("i"); b.Epoch != 1 {
+		t.Errorf("it was placed again: %+v", b)
 	}
 	w.wantState("i", "stopped")
 	if w.public("i") != "invalid IP" {

@@ -41,7 +41,7 @@ func TestFullDiskTakesNothing(t *testing.T) {
 		p, e := schedule.Place(View(w.view(), "r", schedule.Policy{}), schedule.Request{
 			Zones: []string{"ra"}, Avoid: []string{"host-1", "host-4"}, VCPUs: 1, MemoryMiB: 512, DiskMiB: c.disk, Min: 1, Max: 1,
 		})
-		if len(p.Spots) != 1 || p.Spots[0].Host != c.want {
+		if len(p.Assignments) != 1 || p.Assignments[0].Host != c.want {
 			t.Errorf("%s: %+v: %s", c.name, p, e)
 		}
 		if u := usage(w.view(), "host-2"); u.Room.Open != c.open {

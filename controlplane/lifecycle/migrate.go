@@ -48,7 +48,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy schedule.Policy) (*model.Bo
 		request.Hosts = []string{to}
 	}
 	place, why := schedule.Place(View(tx, i.Region, policy), request)
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		return nil, apierr.New("InsufficientInstanceCapacity", "instance %s has nowhere to move: %s%s", id, why, others)
 	}
 	next := *i
@@ -56,7 +56,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy schedule.Policy) (*model.Bo
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return nil, err
 	}
-	spot := place.Spots[0]
+	spot := place.Assignments[0]
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
 	b.GuestAgent = old.GuestAgent
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)

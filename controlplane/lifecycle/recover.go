@@ -50,11 +50,11 @@ func Recover(tx *store.Tx, id string, policy schedule.Policy, fenced func(host s
 		return nil
 	}
 	place, _ := schedule.Place(View(tx, i.Region, policy), shelter(tx, i, old, was))
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		return nil
 	}
-	spot := place.Spots[0]
-	spot.Why = fmt.Sprintf("recovered from %s to storage %s: %s", old.Host, was.Storage, spot.Why)
+	assigned := place.Assignments[0]
+	assigned.Why = fmt.Sprintf("recovered from %s to storage %s: %s", old.Host, was.Storage, assigned.Why)
 	if old.Phase < model.PhaseEnded {
 		end := *old
 		end.Phase, end.Cause, end.LastChange = model.PhaseEnded, model.EndFenced, tx.Now()
@@ -70,7 +70,7 @@ func Recover(tx *store.Tx, id string, policy schedule.Policy, fenced func(host s
 		}
 		i = store.Instances.Get(tx, id)
 	}
-	if err := moveVolumes(tx, i, spot.Host); err != nil {
+	if err := moveVolumes(tx, i, assigned.Host); err != nil {
 		return err
 	}
 	next := *i
@@ -78,7 +78,7 @@ func Recover(tx *store.Tx, id string, policy schedule.Policy, fenced func(host s
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
-	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
+	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
 	if err := start(tx, &next, b); err != nil {
 		return err

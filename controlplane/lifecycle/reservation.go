@@ -178,8 +178,8 @@ func TendReservation(tx *store.Tx, policy schedule.Policy, id string) error {
 		return nil
 	}
 	place, _ := schedule.Place(View(tx, row.Region, policy), SlotRequest(row, 1, n))
-	if lost := n - (row.Total - row.Used - row.Available()); lost > 0 && len(place.Spots) > 0 {
-		if _, err := DropSlots(tx, id, min(lost, len(place.Spots))); err != nil {
+	if lost := n - (row.Total - row.Used - row.Available()); lost > 0 && len(place.Assignments) > 0 {
+		if _, err := DropSlots(tx, id, min(lost, len(place.Assignments))); err != nil {
 			return err
 		}
 	}
@@ -197,8 +197,8 @@ func SlotRequest(row *model.CapacityReservation, least, most int) schedule.Reque
 
 // HostsOf returns the hosts of a placement, one for each spot.
 func HostsOf(p schedule.Placement) []string {
-	out := make([]string, 0, len(p.Spots))
-	for _, s := range p.Spots {
+	out := make([]string, 0, len(p.Assignments))
+	for _, s := range p.Assignments {
 		out = append(out, s.Host)
 	}
 	return out

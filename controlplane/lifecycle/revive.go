@@ -118,18 +118,18 @@ func startAnew(tx *store.Tx, id, host string, policy schedule.Policy) error {
 	}
 	place, why := schedule.Place(View(tx, i.Region, policy), requestOf(tx, i, old))
 	next := *i
-	if len(place.Spots) == 0 {
+	if len(place.Assignments) == 0 {
 		next.Desired, next.DesiredAt, next.Reason = model.WantStopped, tx.Now(), model.ReasonFor("Server.InsufficientInstanceCapacity", fmt.Sprintf("host %s was lost, and %s", host, why))
 		next.Transition = next.Reason.Code
 		return store.Instances.Put(tx, &next)
 	}
-	spot := place.Spots[0]
-	spot.Why = fmt.Sprintf("as of its last snapshot, as %s was lost: %s", host, spot.Why)
+	assigned := place.Assignments[0]
+	assigned.Why = fmt.Sprintf("as of its last snapshot, as %s was lost: %s", host, assigned.Why)
 	next.Epoch = next.NextEpoch()
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
-	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
+	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
 	b.Restart = model.Restart{Why: "its host " + host + " was lost", ByHost: true, After: tx.Now()}
 	return start(tx, &next, b)
 }

@@ -148,18 +148,18 @@ func PlaceOverSpot(r store.Reader, region string, policy schedule.Policy, reques
 	}
 	request.Max = request.Min
 	all, _ := schedule.Place(schedule.View{Hosts: lent, Policy: policy}, request)
-	if len(all.Spots) < 2 || request.Group != nil || len(request.Slots) > 0 { // those tie the boots to each other
+	if len(all.Assignments) < 2 || request.Group != nil || len(request.Slots) > 0 { // those tie the boots to each other
 		return all
 	}
 	request.Zones, request.Min = []string{all.Zone}, 1
 	some, _ := schedule.Place(schedule.View{Hosts: free, Policy: policy}, request)
-	rest := all.Spots
-	for _, s := range some.Spots { // each takes the place of one on its own host if it can, so that no host gets more than either answer gave it
+	rest := all.Assignments
+	for _, s := range some.Assignments { // each takes the place of one on its own host if it can, so that no host gets more than either answer gave it
 		if n := slices.IndexFunc(rest, func(o schedule.Assignment) bool { return o.Host == s.Host }); n >= 0 {
 			rest = slices.Delete(rest, n, n+1)
 		}
 	}
-	return schedule.Placement{Zone: all.Zone, Spots: append(some.Spots, rest...)[:request.Max]}
+	return schedule.Placement{Zone: all.Zone, Assignments: append(some.Assignments, rest...)[:request.Max]}
 }
 
 // Reclaim gives notice to as many Spot guests as an instance's new boot needs gone from its host, and has the boot wait for them.

@@ -156,7 +156,7 @@ const (
 	EndPoweroff EndCause = "poweroff" // the guest shut itself down
 	EndCrashed  EndCause = "crashed"  // QEMU died, or the guest's kernel did
 	EndFailed   EndCause = "failed"   // it never ran
-	EndFenced   EndCause = "fenced"   // its host lost touch; it is started anew, elsewhere if need be
+	EndFenced   EndCause = "fenced"   // its host lost touch; it is started again, elsewhere if need be
 	EndMoved    EndCause = "moved"    // another host has the guest, as the boot of a later epoch
 	// EndHost: its host went down, or is going down. It runs again when the host is back. A
 	// host that is going down starts nothing: a boot that it is given waits until it is back.

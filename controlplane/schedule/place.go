@@ -26,22 +26,22 @@ func Place(v View, r Request) (Placement, Explanation) {
 	}
 	best := Placement{}
 	for _, z := range p.zones() {
-		spots := p.fill(z)
-		if len(spots) > len(best.Spots) {
-			best = Placement{Zone: z.name, Spots: spots}
+		assigned := p.fill(z)
+		if len(assigned) > len(best.Assignments) {
+			best = Placement{Zone: z.name, Assignments: assigned}
 		}
-		if len(spots) == r.Max {
+		if len(assigned) == r.Max {
 			break
 		}
 	}
-	p.e.Room = len(best.Spots)
+	p.e.Room = len(best.Assignments)
 	if p.e.Room < r.Min || p.e.Room == 0 {
 		p.survey()
 		return Placement{}, p.e
 	}
 	said := p.e.String()
-	for i := range best.Spots {
-		best.Spots[i].Why += said
+	for i := range best.Assignments {
+		best.Assignments[i].Why += said
 	}
 	return best, p.e
 }

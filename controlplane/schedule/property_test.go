@@ -167,8 +167,8 @@ func TestPlaceProperties(t *testing.T) {
 				t.Fatalf("%d hosts of %d were looked at", e.Hosts, len(hosts))
 			}
 			if r.Group == nil && r.Slots == nil {
-				if want := mostIn(hosts, policy, r); len(p.Spots) != want {
-					t.Fatalf("%T: placed %d, there was room for %d: %v", v.Hosts, len(p.Spots), want, e)
+				if want := mostIn(hosts, policy, r); len(p.Assignments) != want {
+					t.Fatalf("%T: placed %d, there was room for %d: %v", v.Hosts, len(p.Assignments), want, e)
 				}
 			}
 		}
@@ -229,7 +229,7 @@ func may(h Host, r Request) bool {
 
 // holds puts boots on their hosts one by one, and holds each step against the rules.
 func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
-	if n := len(p.Spots); n > r.Max || n > 0 && n < r.Min {
+	if n := len(p.Assignments); n > r.Max || n > 0 && n < r.Min {
 		t.Fatalf("placed %d, asked for %d to %d", n, r.Min, r.Max)
 	}
 	slots := map[string]int{}
@@ -244,7 +244,7 @@ func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 	if r.Group != nil {
 		members = slices.Clone(r.Group.Members)
 	}
-	for _, s := range p.Spots {
+	for _, s := range p.Assignments {
 		h := now[s.Host]
 		if h.Zone != p.Zone {
 			t.Fatalf("%s is not in %s", h.ID, p.Zone)

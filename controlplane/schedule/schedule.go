@@ -222,6 +222,6 @@ type Assignment struct {
 // Placement is where boots go, all in one zone. It has no spots if fewer than the
 // request's Min have room.
 type Placement struct {
-	Zone  string
-	Spots []Assignment
+	Zone        string
+	Assignments []Assignment
 }

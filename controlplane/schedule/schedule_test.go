@@ -13,7 +13,7 @@ func host(id, zone string, vcpus, mem int) Host {
 
 // ids are the hosts of a placement.
 func ids(p Placement) (out []string) {
-	for _, s := range p.Spots {
+	for _, s := range p.Assignments {
 		out = append(out, s.Host)
 	}
 	return out
@@ -54,7 +54,7 @@ func TestPlaceByFirmware(t *testing.T) {
 		t.Errorf("said %q", e)
 	}
 	req.Firmware = nil
-	if p, _ := Place(View{Hosts: hosts}, req); len(p.Spots) != 4 {
+	if p, _ := Place(View{Hosts: hosts}, req); len(p.Assignments) != 4 {
 		t.Errorf("guests that start by a BIOS have room on %v", ids(p))
 	}
 }
@@ -62,11 +62,11 @@ func TestPlaceByFirmware(t *testing.T) {
 func TestPlaceAsManyAsFitInOneZone(t *testing.T) {
 	v := View{Hosts: List{host("a1", "a", 4, 2048), host("b1", "b", 4, 3072), host("b2", "b", 4, 1024)}}
 	p, e := Place(v, Request{VCPUs: 1, MemoryMiB: 1024, Min: 1, Max: 10})
-	if p.Zone != "b" || len(p.Spots) != 4 {
+	if p.Zone != "b" || len(p.Assignments) != 4 {
 		t.Errorf("placed %v in %q, want 4 in b (%v)", ids(p), p.Zone, e)
 	}
 	p, e = Place(v, Request{VCPUs: 1, MemoryMiB: 1024, Min: 5, Max: 10})
-	if len(p.Spots) != 0 {
+	if len(p.Assignments) != 0 {
 		t.Errorf("placed %v though fewer than MinCount fit", ids(p))
 	}
 	if want := "3 of 3 hosts have room; room for 4 of 5 in one zone"; e.String() != want {
@@ -75,7 +75,7 @@ func TestPlaceAsManyAsFitInOneZone(t *testing.T) {
 	if p, _ = Place(v, Request{VCPUs: 1, MemoryMiB: 1024, Min: 1, Max: 2}); p.Zone != "b" {
 		t.Errorf("placed in %q, want the emptier zone when both have room", p.Zone)
 	}
-	if p, _ = Place(v, Request{Zones: []string{"a"}, VCPUs: 1, MemoryMiB: 1024, Min: 1, Max: 3}); p.Zone != "a" || len(p.Spots) != 2 {
+	if p, _ = Place(v, Request{Zones: []string{"a"}, VCPUs: 1, MemoryMiB: 1024, Min: 1, Max: 3}); p.Zone != "a" || len(p.Assignments) != 2 {
 		t.Errorf("placed %v in %q, want 2 in a, the only zone allowed", ids(p), p.Zone)
 	}
 }
@@ -95,8 +95,8 @@ func TestExplanation(t *testing.T) {
 	if e.String() != want {
 		t.Errorf("got  %q\nwant %q", e, want)
 	}
-	if !strings.HasPrefix(p.Spots[0].Why, "spread: 0 of 4096 MiB and 0 of 64 vCPUs were in use; ") {
-		t.Errorf("the boot's own reason is %q", p.Spots[0].Why)
+	if !strings.HasPrefix(p.Assignments[0].Why, "spread: 0 of 4096 MiB and 0 of 64 vCPUs were in use; ") {
+		t.Errorf("the boot's own reason is %q", p.Assignments[0].Why)
 	}
 	_, e = Place(v, Request{Hosts: []string{"h3"}, VCPUs: 2, MemoryMiB: 1024, Min: 1, Max: 1})
 	if want := "0 of 1 hosts that will do have room: 1 without memory"; e.String() != want {
@@ -113,7 +113,7 @@ func TestNoGuestWiderThanItsHost(t *testing.T) {
 		t.Errorf("8 vCPUs went to %v, which has 4", ids(p))
 	}
 	// The smallest EC2 types have two vCPUs; a host with one processor may still run them.
-	if p, _ := Place(View{Hosts: v.Hosts.(List)[:1]}, Request{VCPUs: 2, MemoryMiB: 1, Min: 1, Max: 1}); len(p.Spots) != 1 {
+	if p, _ := Place(View{Hosts: v.Hosts.(List)[:1]}, Request{VCPUs: 2, MemoryMiB: 1, Min: 1, Max: 1}); len(p.Assignments) != 1 {
 		t.Error("a host with one processor took no t3.nano")
 	}
 }

@@ -5,6 +5,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -85,11 +86,11 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 	if len(cfg.Regions) == 0 {
 		return nil, fmt.Errorf("server: no region is configured")
 	}
-	cfg.MaxBody = orDefault(cfg.MaxBody, 1<<20)
-	cfg.MaxInFlight = orDefault(cfg.MaxInFlight, 1024)
-	cfg.MaxConns = orDefault(cfg.MaxConns, 4096)
-	cfg.Timeout = orDefault(cfg.Timeout, time.Minute)
-	cfg.Drain = orDefault(cfg.Drain, 10*time.Second)
+	cfg.MaxBody = cmp.Or(cfg.MaxBody, 1<<20)
+	cfg.MaxInFlight = cmp.Or(cfg.MaxInFlight, 1024)
+	cfg.MaxConns = cmp.Or(cfg.MaxConns, 4096)
+	cfg.Timeout = cmp.Or(cfg.Timeout, time.Minute)
+	cfg.Drain = cmp.Or(cfg.Drain, 10*time.Second)
 	if cfg.Log == nil {
 		cfg.Log = slog.Default()
 	}
@@ -107,14 +108,6 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 	}
 	s.ops, s.handler = s.operator(), s
 	return s, nil
-}
-
-func orDefault[T comparable](v, def T) T {
-	var zero T
-	if v == zero {
-		return def
-	}
-	return v
 }
 
 // ServeHTTP implements http.Handler: the API on every path but the operator's own.

@@ -72,7 +72,7 @@ func (a *assignments) load() error {
 		return err
 	}
 	if len(b) < sha256.Size || sha256.Sum256(b[sha256.Size:]) != [sha256.Size]byte(b) {
-		return fmt.Errorf("%s is damaged: move it away, and the servers will send it anew", a.path)
+		return fmt.Errorf("%s is damaged: move it away, and the servers will send it again", a.path)
 	}
 	var whole agentpb.Update
 	if err := proto.Unmarshal(b[sha256.Size:], &whole); err != nil {

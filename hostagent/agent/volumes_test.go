@@ -65,7 +65,7 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 		t.Errorf("a volume whose file is gone: %v", err)
 	}
 	if _, err := os.Stat(path); err == nil {
-		t.Error("it was made anew")
+		t.Error("it was made again")
 	}
 	if _, err := volume(true, true); err != nil { // its content is on the way here
 		t.Errorf("a volume that comes with its guest: %v", err)

@@ -347,7 +347,7 @@ func statusOf(o Observed, want *agentpb.Boot) *agentpb.BootStatus {
 	switch r := o.Record; {
 	case r != nil && (want == nil || r.Epoch == want.GetEpoch()):
 		s := r.status()
-		s.Ready = o.Expected && r.Coming != nil && r.Ended == nil
+		s.Ready = o.Expected && r.Incoming != nil && r.Ended == nil
 		s.Attachments = o.attachments(want)
 		if o.Guest != nil && o.Guest.Epoch == r.Epoch {
 			s.Machine = o.Guest.Machine

@@ -44,7 +44,7 @@ func (t *task) move(ctx context.Context, s Step) error {
 		return t.receive(ctx, l)
 	case OpArrive:
 		r.Arrived = t.now()
-		r.markOnce(StepArrived, r.Arrived, "from "+r.Coming.Host)
+		r.markOnce(StepArrived, r.Arrived, "from "+r.Incoming.Host)
 		l.network = "" // its interfaces are here now, and were not when it was made ready
 		return t.save()
 	case OpGo:

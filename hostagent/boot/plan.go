@@ -82,36 +82,36 @@ type Op string
 
 // The kinds of steps.
 const (
-	OpAccept  Op = "accept"  // make the record of an epoch
-	OpImage   Op = "image"   // see to the image
-	OpVolume  Op = "volume"  // see to the volumes
-	OpNetwork Op = "network" // see to the VPC on this host
-	OpTap     Op = "tap"     // create a tap
-	OpStart   Op = "start"   // start the guest, paused
-	OpAttach  Op = "attach"  // move a tap into its VPC
-	OpResume  Op = "resume"  // let the guest run
-	OpSeen    Op = "seen"    // record that the guest runs
-	OpReboot  Op = "reboot"  // ask the guest to reboot
-	OpReset   Op = "reset"   // reboot it hard
-	OpDone    Op = "done"    // record that the reboot was done
-	OpButton  Op = "button"  // press the power button
-	OpSave    Op = "save"    // pause the guest and save its memory
-	OpDestroy Op = "destroy" // end the guest at once
-	OpEnd     Op = "end"     // record the end and its cause
-	OpForget  Op = "forget"  // drop the ended guest from the hypervisor
-	OpUntap   Op = "untap"   // remove a tap
-	OpEnlist  Op = "enlist"  // record that there is to be a device: an interface or a disk
-	OpDelist  Op = "delist"  // record that nothing of one is left
-	OpPlug    Op = "plug"    // plug one into a running guest; an interface has no link yet
-	OpLink    Op = "link"    // give it the link
-	OpUnplug  Op = "unplug"  // ask a running guest to let go of a device
-	OpStuck   Op = "stuck"   // say that it does not
-	OpShape   Op = "shape"   // give a disk of a running guest its size and its limits
-	OpCut     Op = "cut"     // record that nothing gets through one that it has not let go
-	OpRelease Op = "release" // record that nothing is left but the console
-	OpDiscard Op = "discard" // remove the console and the record
-	OpWait    Op = "wait"    // look again later
-	OpRefuse  Op = "refuse"  // leave alone what is newer than the assignment
+	OpAccept       Op = "accept"        // make the record of an epoch
+	OpImage        Op = "image"         // see to the image
+	OpVolume       Op = "volume"        // see to the volumes
+	OpNetwork      Op = "network"       // see to the VPC on this host
+	OpTap          Op = "tap"           // create a tap
+	OpStart        Op = "start"         // start the guest, paused
+	OpAttach       Op = "attach"        // move a tap into its VPC
+	OpResume       Op = "resume"        // let the guest run
+	OpSeen         Op = "seen"          // record that the guest runs
+	OpReboot       Op = "reboot"        // ask the guest to reboot
+	OpReset        Op = "reset"         // reboot it hard
+	OpDone         Op = "done"          // record that the reboot was done
+	OpButton       Op = "button"        // press the power button
+	OpSave         Op = "save"          // pause the guest and save its memory
+	OpDestroy      Op = "destroy"       // end the guest at once
+	OpEnd          Op = "end"           // record the end and its cause
+	OpForget       Op = "forget"        // drop the ended guest from the hypervisor
+	OpDeleteTap    Op = "delete-tap"    // remove a tap
+	OpRecordDevice Op = "record-device" // record that there is to be a device: an interface or a disk
+	OpForgetDevice Op = "forget-device" // record that nothing of one is left
+	OpPlug         Op = "plug"          // plug one into a running guest; an interface has no link yet
+	OpLink         Op = "link"          // give it the link
+	OpUnplug       Op = "unplug"        // ask a running guest to let go of a device
+	OpStuck        Op = "stuck"         // say that it does not
+	OpShape        Op = "shape"         // give a disk of a running guest its size and its limits
+	OpCut          Op = "cut"           // record that nothing gets through one that it has not let go
+	OpRelease      Op = "release"       // record that nothing is left but the console
+	OpDiscard      Op = "discard"       // remove the console and the record
+	OpWait         Op = "wait"          // look again later
+	OpRefuse       Op = "refuse"        // leave alone what is newer than the assignment
 )
 
 // Step is one thing to do. String tells it to people.
@@ -129,7 +129,7 @@ type Step struct {
 // String returns the step as a line of a plan.
 func (s Step) String() string {
 	switch s.Op {
-	case OpTap, OpAttach, OpUntap, OpEnlist, OpDelist, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
+	case OpTap, OpAttach, OpDeleteTap, OpRecordDevice, OpForgetDevice, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
 		if s.Disk.ID != "" {
 			return fmt.Sprintf("%s %s (%s)", s.Op, s.Disk.ID, s.Disk.Device)
 		}
@@ -214,13 +214,13 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	switch {
 	case r.Resuming && (o.Guest == nil || o.Guest.State == hypervisor.Ended):
 		return append(steps, finish(o, o.ending(want))...)
-	case r.Coming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
+	case r.Incoming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
 		return append(steps, coming(want, o)...) // it was to end when it had moved: it runs, to be asked
 	case want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero():
 		return append(steps, stop(want, o)...)
-	case r.Coming != nil && r.Arrived.IsZero():
+	case r.Incoming != nil && r.Arrived.IsZero():
 		return append(steps, coming(want, o)...)
-	case r.Coming != nil && !r.Resumed && (o.Guest == nil || o.Guest.State != hypervisor.Running):
+	case r.Incoming != nil && !r.Resumed && (o.Guest == nil || o.Guest.State != hypervisor.Running):
 		return append(steps, arrived(want, o)...)
 	case r.Resuming || o.Guest != nil && o.Guest.State == hypervisor.Running:
 		return append(steps, keep(want, o)...)
@@ -248,15 +248,15 @@ func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *
 	}
 	r := &Record{Instance: want.GetInstanceId(), Epoch: want.GetEpoch(), Accepted: now, RebootsDone: want.GetRebootCount(), Volume: want.GetRootVolume()}
 	if f := want.GetFrom(); f != nil {
-		r.Coming = &Coming{Host: f.GetHost(), Epoch: f.GetEpoch(), Shared: f.GetShared()}
+		r.Incoming = &IncomingMigration{Host: f.GetHost(), Epoch: f.GetEpoch(), Shared: f.GetShared()}
 	}
 	for _, i := range want.GetInterfaces() {
-		if i.GetDetach() == agentpb.Interface_NO || r.Coming != nil { // a guest that moves here brings it along
+		if i.GetDetach() == agentpb.Interface_NO || r.Incoming != nil { // a guest that moves here brings it along
 			r.NICs = append(r.NICs, nicOf(i, tap))
 		}
 	}
 	for _, d := range want.GetDisks() {
-		if d.GetDetach() == agentpb.Interface_NO || r.Coming != nil {
+		if d.GetDetach() == agentpb.Interface_NO || r.Incoming != nil {
 			r.Disks = append(r.Disks, Disk{ID: d.GetVolumeId(), Device: d.GetDevice()})
 		}
 	}
@@ -293,7 +293,7 @@ func deleteTap(o *Observed) []Step {
 	}
 	for _, n := range o.Record.NICs {
 		if taps[n.ID] != TapAbsent {
-			steps = append(steps, Step{Op: OpUntap, Epoch: o.Record.Epoch, NIC: n})
+			steps = append(steps, Step{Op: OpDeleteTap, Epoch: o.Record.Epoch, NIC: n})
 			taps[n.ID] = TapAbsent
 		}
 	}
@@ -332,7 +332,7 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 	if !paused {
 		for _, n := range r.NICs {
 			if o.Taps[n.ID] == TapAttached {
-				steps = append(steps, Step{Op: OpUntap, Epoch: r.Epoch, NIC: n})
+				steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
 			}
 			if o.Taps[n.ID] != TapInHost {
 				steps = append(steps, Step{Op: OpTap, Epoch: r.Epoch, NIC: n})

@@ -69,19 +69,19 @@ func (o *Observed) has(key string) hypervisor.DeviceState {
 	return max(o.Guest.NICs[key], o.Guest.Disks[key])
 }
 
-// recordDevice and delist are steps on the record's devices; they note in o that they are done.
+// recordDevice and forgetDevice are steps on the record's devices; they note in o that they are done.
 func (o *Observed) recordDevice(d device) Step {
 	r := *o.Record
 	r.put(d)
 	o.Record = &r
-	return about(OpEnlist, r.Epoch, d)
+	return about(OpRecordDevice, r.Epoch, d)
 }
 
 func (o *Observed) forgetDevice(d device) Step {
 	r := *o.Record
 	r.remove(d)
 	o.Record = &r
-	return about(OpDelist, r.Epoch, d)
+	return about(OpForgetDevice, r.Epoch, d)
 }
 
 // reassign gives a boot that has not run yet the devices that it is assigned now, in their
@@ -125,7 +125,7 @@ func alike[D device](a, b []D) bool {
 func (o *Observed) clearDevice(d device) []Step {
 	var steps []Step
 	if o.Taps[d.id()] != TapAbsent {
-		steps = append(steps, about(OpUntap, o.Record.Epoch, d))
+		steps = append(steps, about(OpDeleteTap, o.Record.Epoch, d))
 	}
 	return append(steps, o.forgetDevice(d))
 }
@@ -192,7 +192,7 @@ func join(o *Observed, n NIC) []Step {
 		lost.Why = lostTap
 		return []Step{lost}
 	case at == hypervisor.Gone && tap == TapAttached: // of an agent that died, or a guest that let go unasked
-		steps, tap = append(steps, step(OpUntap)), TapAbsent
+		steps, tap = append(steps, step(OpDeleteTap)), TapAbsent
 	}
 	if tap == TapAbsent {
 		steps, tap = append(steps, step(OpTap)), TapInHost

@@ -106,7 +106,7 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 	crashed := func(why string) Ending {
 		return Ending{Cause: CauseCrashed, Code: "Server.InternalError", Message: "Server.InternalError: " + why}
 	}
-	if r.Coming != nil && !r.Arrived.IsZero() && !r.Resumed {
+	if r.Incoming != nil && !r.Arrived.IsZero() && !r.Resumed {
 		return lostOnArrival("it could not be made to run here")
 	}
 	if e, ok := o.byHost(); ok {
@@ -133,7 +133,7 @@ func orphan(o Observed) []Step {
 	if r == nil && g == nil {
 		return nil
 	}
-	if g != nil && g.State == hypervisor.Paused && r != nil && r.Coming != nil && r.Arrived.IsZero() {
+	if g != nil && g.State == hypervisor.Paused && r != nil && r.Incoming != nil && r.Arrived.IsZero() {
 		return append([]Step{{Op: OpDestroy, Epoch: g.Epoch, Why: "it never ran here, and is not to come any more"}}, finish(o.ended(), notArrived("its assignment was withdrawn"))...)
 	}
 	if g != nil && g.State != hypervisor.Ended {

@@ -62,7 +62,7 @@ func coming(want *agentpb.Boot, o Observed) []Step {
 	}
 	for _, n := range r.NICs {
 		if o.Taps[n.ID] == TapAttached {
-			steps = append(steps, Step{Op: OpUntap, Epoch: r.Epoch, NIC: n})
+			steps = append(steps, Step{Op: OpDeleteTap, Epoch: r.Epoch, NIC: n})
 		}
 		if o.Taps[n.ID] != TapInHost {
 			steps = append(steps, Step{Op: OpTap, Epoch: r.Epoch, NIC: n})
@@ -180,7 +180,7 @@ func drops(want *agentpb.Boot, o Observed) []Step {
 			return []Step{{Op: OpWait, After: 10 * time.Second, Why: "for the control plane to know that the guest has moved"}, {Op: OpDrop, Epoch: r.Epoch}}
 		}
 		return []Step{{Op: OpDrop, Epoch: r.Epoch}}
-	case r.Coming != nil && !r.Coming.Shared && r.Arrived.IsZero():
+	case r.Incoming != nil && !r.Incoming.Shared && r.Arrived.IsZero():
 		return []Step{{Op: OpDrop, Epoch: r.Epoch}}
 	}
 	return nil

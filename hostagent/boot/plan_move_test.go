@@ -13,17 +13,17 @@ import (
 // which an agent can have died.
 func TestPlanMove(t *testing.T) {
 	const (
-		running = agentpb.Boot_WANT_RUNNING
-		attach  = "attach tap00000000001 (eni-00000000001); attach tap00000000002 (eni-00000000002); "
-		untaps  = "untap tap00000000001 (eni-00000000001); untap tap00000000002 (eni-00000000002); "
-		await   = "wait 1s for the guest to arrive"
-		wait    = "wait 1s for the guest to move"
+		running    = agentpb.Boot_WANT_RUNNING
+		attach     = "attach tap00000000001 (eni-00000000001); attach tap00000000002 (eni-00000000002); "
+		deleteTaps = "delete-tap tap00000000001 (eni-00000000001); delete-tap tap00000000002 (eni-00000000002); "
+		await      = "wait 1s for the guest to arrive"
+		wait       = "wait 1s for the guest to move"
 	)
 	from := &agentpb.From{Host: "host-a", Epoch: 2}
 	comes, came := boot(3, running), boot(3, running)
 	comes.From = from
 	ended, destroyed := boot(3, agentpb.Boot_WANT_ENDED), boot(3, agentpb.Boot_WANT_DESTROYED)
-	coming := func(r *Record) { r.Coming = &Coming{Host: "host-a", Epoch: 2} }
+	coming := func(r *Record) { r.Incoming = &IncomingMigration{Host: "host-a", Epoch: 2} }
 	arrived := func(r *Record) { coming(r); r.Arrived = at }
 	goes, stays := boot(3, running), boot(3, running)
 	goes.To = &agentpb.To{Epoch: 4, Host: "host-b", Address: "b:1"}
@@ -47,15 +47,15 @@ func TestPlanMove(t *testing.T) {
 		{"it is on its way: it is not touched", comes, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost(), Expected: true}, await},
 		{"nobody waits for it any more in this process, and it is there", comes, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()}, await},
 		{"somebody resumed it by hand while the source may run", comes, Observed{Record: rec(3, coming), Guest: on, Taps: inHost(), Expected: true},
-			"destroy epoch 3: it ran before it had arrived; end epoch 3: failed; forget epoch 3; " + untaps + "drop epoch 3; release epoch 3"},
+			"destroy epoch 3: it ran before it had arrived; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
 		{"its process here died", comes, Observed{Record: rec(3, coming), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: inHost(), Expected: true},
-			"end epoch 3: failed; forget epoch 3; " + untaps + "drop epoch 3; release epoch 3"},
+			"end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
 		{"it is not to come any more: it ends, and its disk goes", destroyed, Observed{Record: rec(3, func(r *Record) { coming(r); r.Volume = "vol-1" }), Guest: paused, Taps: inHost(), Expected: true},
-			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + untaps + "drop epoch 3; release epoch 3"},
-		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { coming(r); r.Volume, r.Coming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), Expected: true},
-			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + untaps + "release epoch 3"},
+			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
+		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { coming(r); r.Volume, r.Incoming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), Expected: true},
+			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"nobody assigns it any more: it never ran", nil, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()},
-			"destroy epoch 3: it never ran here, and is not to come any more; end epoch 3: failed; forget epoch 3; " + untaps + "drop epoch 3; release epoch 3"},
+			"destroy epoch 3: it never ran here, and is not to come any more; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
 
 		{"it is this boot now: network, taps, and it runs", came, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost(), NetworkReady: true},
 			"arrive epoch 3; network epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
@@ -66,11 +66,11 @@ func TestPlanMove(t *testing.T) {
 			"network epoch 3; attach tap00000000001 (eni-00000000001); resume epoch 3; seen epoch 3"},
 		{"the agent died after it had arrived", came, Observed{Record: rec(3, arrived), Guest: paused, Taps: attached()}, "network epoch 3; resume epoch 3; seen epoch 3"},
 		{"it was lost when the source had let go: nothing is started from its disk", came, Observed{Record: rec(3, coming), Taps: inHost()},
-			"arrive epoch 3; end epoch 3: crashed; " + untaps + "release epoch 3"},
+			"arrive epoch 3; end epoch 3: crashed; " + deleteTaps + "release epoch 3"},
 		{"its tap is gone: it has no network, and cannot be started over", came, Observed{Record: rec(3, arrived), Guest: paused, NetworkReady: true},
 			"destroy epoch 3: its tap is gone; end epoch 3: crashed; forget epoch 3; release epoch 3"},
 		{"it cannot be resumed", came, Observed{Record: rec(3, func(r *Record) { arrived(r); r.Arrived, r.Resuming = at.Add(-time.Minute), true }), Guest: paused, Taps: attached(), NetworkReady: true},
-			"destroy epoch 3: it did not run within 1m0s; end epoch 3: crashed; forget epoch 3; " + untaps + "release epoch 3"},
+			"destroy epoch 3: it did not run within 1m0s; end epoch 3: crashed; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"it was stopped on its way: it runs, to be asked", ended, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()},
 			"arrive epoch 3; network epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 
@@ -86,11 +86,11 @@ func TestPlanMove(t *testing.T) {
 		{"an attempt that failed is not repeated", goes, Observed{Record: rec(3, func(r *Record) { begun(r); r.Stays = 4 }), Guest: on, Taps: attached()}, ""},
 		{"it is not to go any more before it began", stays, Observed{Record: rec(3, ran), Guest: on, Taps: attached()}, "stay epoch 3, not 4: it was cancelled before it began"},
 		{"the guest died on its way", goes, Observed{Record: rec(3, begun), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: attached(), Going: GoingFailed},
-			"end epoch 3: crashed; forget epoch 3; " + untaps + "release epoch 3"},
+			"end epoch 3: crashed; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"the other host has all of it: that is written down first", goes, Observed{Record: rec(3, begun), Guest: paused, Taps: attached(), Going: GoingGone},
-			"end epoch 3: moved; let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + untaps + "release epoch 3"},
+			"end epoch 3: moved; let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + deleteTaps + "release epoch 3"},
 		{"the agent died when it was written down: never again", goes, Observed{Record: rec(3, gone), Guest: paused, Taps: attached()},
-			"let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + untaps + "wait 10s for the control plane to know that the guest has moved; drop epoch 3; release epoch 3"},
+			"let-go epoch 3; destroy epoch 3: its boot has ended; forget epoch 3; " + deleteTaps + "wait 10s for the control plane to know that the guest has moved; drop epoch 3; release epoch 3"},
 		{"the control plane knows: the disk here goes", destroyed, Observed{Record: rec(3, gone)}, "drop epoch 3; release epoch 3"},
 		{"the same on shared storage", destroyed, Observed{Record: rec(3, func(r *Record) { gone(r); r.GoingShared = true })}, "release epoch 3"},
 	} {
@@ -109,7 +109,7 @@ func TestPlanMove(t *testing.T) {
 // next: it is not somebody's doing on the host.
 func TestLostOnArrivalSaysSo(t *testing.T) {
 	r := rec(3, func(r *Record) {
-		r.Coming, r.Arrived, r.Resuming = &Coming{Host: "host-a", Epoch: 2, Shared: true}, at.Add(-time.Minute), true
+		r.Incoming, r.Arrived, r.Resuming = &IncomingMigration{Host: "host-a", Epoch: 2, Shared: true}, at.Add(-time.Minute), true
 	})
 	want := boot(3, agentpb.Boot_WANT_RUNNING)
 	for _, c := range []struct {

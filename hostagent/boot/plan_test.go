@@ -92,19 +92,19 @@ func disks(g *hypervisor.Guest, numbers ...int) *hypervisor.Guest {
 func TestPlanBoot(t *testing.T) {
 	volume1, volume2 := volumeID(1)+" (/dev/sdf)", volumeID(2)+" (/dev/sdg)"
 	const (
-		taps    = "tap tap00000000001 (eni-00000000001); tap tap00000000002 (eni-00000000002); "
-		attach  = "attach tap00000000001 (eni-00000000001); attach tap00000000002 (eni-00000000002); "
-		untaps  = "untap tap00000000001 (eni-00000000001); untap tap00000000002 (eni-00000000002); "
-		ready   = "image epoch 3; volume epoch 3; "
-		network = "network epoch 3; "
-		leave   = "forget epoch 3; " + untaps + "release epoch 3"
-		running = agentpb.Boot_WANT_RUNNING
+		taps       = "tap tap00000000001 (eni-00000000001); tap tap00000000002 (eni-00000000002); "
+		attach     = "attach tap00000000001 (eni-00000000001); attach tap00000000002 (eni-00000000002); "
+		deleteTaps = "delete-tap tap00000000001 (eni-00000000001); delete-tap tap00000000002 (eni-00000000002); "
+		ready      = "image epoch 3; volume epoch 3; "
+		network    = "network epoch 3; "
+		leave      = "forget epoch 3; " + deleteTaps + "release epoch 3"
+		running    = agentpb.Boot_WANT_RUNNING
 	)
 	const (
 		gone, down, up = hypervisor.Gone, hypervisor.Down, hypervisor.Up
 		second         = "tap00000000002 (eni-00000000002)"
 		join           = "attach " + second + "; link " + second
-		left           = "untap " + second + "; delist " + second
+		left           = "delete-tap " + second + "; forget-device " + second
 	)
 	single := boot(3, running)
 	single.Interfaces = single.Interfaces[:1]
@@ -123,7 +123,7 @@ func TestPlanBoot(t *testing.T) {
 			"accept epoch 3; " + ready + taps + "start epoch 3; " + network + attach + "resume epoch 3; seen epoch 3"},
 		{"taps left over by an agent that died: one too far, one just right", boot(3, running),
 			Observed{Record: rec(3, nil), Taps: map[string]TapState{"eni-00000000001": TapAttached, "eni-00000000002": TapInHost}},
-			ready + "untap tap00000000001 (eni-00000000001); tap tap00000000001 (eni-00000000001); start epoch 3; " + network + attach + "resume epoch 3; seen epoch 3"},
+			ready + "delete-tap tap00000000001 (eni-00000000001); tap tap00000000001 (eni-00000000001); start epoch 3; " + network + attach + "resume epoch 3; seen epoch 3"},
 		{"paused, one tap attached", boot(3, running),
 			Observed{Record: rec(3, nil), Guest: guest(3, hypervisor.Paused, ""), ImageReady: true, VolumeReady: true, NetworkReady: true,
 				Taps: map[string]TapState{"eni-00000000001": TapAttached, "eni-00000000002": TapInHost}},
@@ -136,7 +136,7 @@ func TestPlanBoot(t *testing.T) {
 			Observed{Record: rec(3, nil), Guest: guest(3, hypervisor.Paused, ""), ImageReady: true, VolumeReady: true, NetworkReady: true,
 				Taps: map[string]TapState{"eni-00000000002": TapAttached}},
 			"destroy epoch 3: it was started on a tap that is gone, and never ran; tap tap00000000001 (eni-00000000001); " +
-				"untap tap00000000002 (eni-00000000002); tap tap00000000002 (eni-00000000002); start epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
+				"delete-tap tap00000000002 (eni-00000000002); tap tap00000000002 (eni-00000000002); start epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 		{"its start failed once", boot(3, running),
 			Observed{Record: rec(3, func(r *Record) { r.Starts = 1 }), Guest: guest(3, hypervisor.Ended, hypervisor.EndFailed), Taps: inHost(),
 				ImageReady: true, VolumeReady: true, NetworkReady: true},
@@ -197,7 +197,7 @@ func TestPlanBoot(t *testing.T) {
 			Observed{Record: rec(3, ran), Guest: guest(3, hypervisor.Ended, hypervisor.EndUnknown)},
 			"end epoch 3: crashed; forget epoch 3; release epoch 3"},
 		{"somebody undefined it", boot(3, running), Observed{Record: rec(3, ran), Taps: attached()},
-			"end epoch 3: crashed; " + untaps + "release epoch 3"},
+			"end epoch 3: crashed; " + deleteTaps + "release epoch 3"},
 		{"the agent died after recording the end", boot(3, running),
 			Observed{Record: rec(3, func(r *Record) { ran(r); r.Ended = &Ending{Cause: CausePoweroff} }), Guest: guest(3, hypervisor.Ended, hypervisor.EndUnknown), Taps: attached()},
 			leave},
@@ -225,7 +225,7 @@ func TestPlanBoot(t *testing.T) {
 			"accept epoch 3; end epoch 3: asked; release epoch 3"},
 		{"an older epoch's guest runs here", boot(3, running),
 			Observed{Record: rec(2, ran), Guest: guest(2, hypervisor.Running, ""), Taps: attached()},
-			"destroy epoch 2: a newer epoch is assigned; forget epoch 2; " + untaps + "accept epoch 3; " + ready + taps + "start epoch 3; " + network + attach + "resume epoch 3; seen epoch 3"},
+			"destroy epoch 2: a newer epoch is assigned; forget epoch 2; " + deleteTaps + "accept epoch 3; " + ready + taps + "start epoch 3; " + network + attach + "resume epoch 3; seen epoch 3"},
 		{"a newer epoch's guest runs here: it is left alone", boot(3, agentpb.Boot_WANT_DESTROYED),
 			Observed{Record: rec(4, ran), Guest: guest(4, hypervisor.Running, ""), Taps: attached()},
 			"refuse epoch 3: epoch 4 is on this host"},
@@ -234,7 +234,7 @@ func TestPlanBoot(t *testing.T) {
 			"refuse epoch 3: epoch 4 is on this host"},
 		{"an interface is assigned to a guest that runs", boot(3, running),
 			Observed{Record: rec(3, one), Guest: wired(up, gone), Taps: map[string]TapState{"eni-00000000001": TapAttached}},
-			"enlist " + second + "; tap " + second + "; plug " + second + "; network epoch 3; " + join},
+			"record-device " + second + "; tap " + second + "; plug " + second + "; network epoch 3; " + join},
 		{"the agent died after recording it", boot(3, running),
 			Observed{Record: rec(3, ran), Guest: wired(up, gone), Taps: map[string]TapState{"eni-00000000001": TapAttached}},
 			"tap " + second + "; plug " + second + "; network epoch 3; " + join},
@@ -247,7 +247,7 @@ func TestPlanBoot(t *testing.T) {
 			Observed{Record: rec(3, ran), Guest: wired(up, down), Taps: attached()}, "link " + second},
 		{"the guest has let it go unasked", boot(3, running),
 			Observed{Record: rec(3, ran), Guest: wired(up, gone), NetworkReady: true, Taps: attached()},
-			"untap " + second + "; tap " + second + "; plug " + second + "; " + join},
+			"delete-tap " + second + "; tap " + second + "; plug " + second + "; " + join},
 		{"the tap of one without a link is gone: it has to go too", boot(3, running),
 			Observed{Record: rec(3, ran), Guest: wired(up, down), Taps: map[string]TapState{"eni-00000000001": TapAttached}}, "unplug " + second},
 		{"somebody deleted the tap of an interface that works", boot(3, running),
@@ -276,7 +276,7 @@ func TestPlanBoot(t *testing.T) {
 			b.RebootCount, b.Interfaces[1] = 1, &agentpb.Interface{Id: "eni-00000000003", VpcId: "vpc-1", Mac: "02:00:00:00:00:03"}
 			return b
 		}(), Observed{Record: leaving(time.Minute, time.Second), Guest: wired(up, up), Taps: attached()},
-			"reboot epoch 3, count 1; wait 2m0s for the guest to reboot; reset epoch 3, count 1; done epoch 3, count 1; enlist tap00000000003 (eni-00000000003); " +
+			"reboot epoch 3, count 1; wait 2m0s for the guest to reboot; reset epoch 3, count 1; done epoch 3, count 1; record-device tap00000000003 (eni-00000000003); " +
 				"tap tap00000000003 (eni-00000000003); plug tap00000000003 (eni-00000000003); network epoch 3; attach tap00000000003 (eni-00000000003); link tap00000000003 (eni-00000000003); " +
 				"wait 1s for the guest to let go of eni-00000000002; " + left},
 		{"an interface is asked of a guest that runs", detaching(boot(3, running), 1, agentpb.Interface_ASKED),
@@ -289,23 +289,23 @@ func TestPlanBoot(t *testing.T) {
 			Observed{Record: leaving(5*time.Second, 5*time.Second), Guest: wired(up, up), Taps: attached()},
 			"network epoch 3; cut " + second + "; wait 1s for the guest to let go of eni-00000000002; " + left},
 		{"a volume is attached to a guest that runs", disked(boot(3, running), 1),
-			Observed{Record: rec(3, ran), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "enlist " + volume1 + "; plug " + volume1},
+			Observed{Record: rec(3, ran), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "record-device " + volume1 + "; plug " + volume1},
 		{"the agent died after recording it", disked(boot(3, running), 1),
 			Observed{Record: withDisk(0), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "plug " + volume1},
 		{"its file is not there yet: it holds up nothing else", disked(boot(3, running), 1, 2),
 			Observed{Record: withDisk(0), Guest: guest(3, hypervisor.Running, ""), Taps: attached(), Held: map[string]time.Time{volumeID(1): at.Add(time.Second)}},
-			"enlist " + volume2 + "; plug " + volume2 + "; wait 1s before trying again with " + volumeID(1) + "; plug " + volume1},
+			"record-device " + volume2 + "; plug " + volume2 + "; wait 1s before trying again with " + volumeID(1) + "; plug " + volume1},
 		{"a volume is asked of a guest that runs", disked(boot(3, running)),
 			Observed{Record: withDisk(0), Guest: disks(guest(3, hypervisor.Running, ""), 1), Taps: attached()},
-			"unplug " + volume1 + "; wait 1s for the guest to let go of " + volumeID(1) + "; delist " + volume1},
+			"unplug " + volume1 + "; wait 1s for the guest to let go of " + volumeID(1) + "; forget-device " + volume1},
 		{"the guest has let go of it", disked(boot(3, running)),
-			Observed{Record: withDisk(time.Second), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "delist " + volume1},
+			Observed{Record: withDisk(time.Second), Guest: guest(3, hypervisor.Running, ""), Taps: attached()}, "forget-device " + volume1},
 		{"a volume is taken by force", detachingDisk(disked(boot(3, running), 1), agentpb.Interface_FORCED),
 			Observed{Record: withDisk(5 * time.Second), Guest: disks(guest(3, hypervisor.Running, ""), 1), Taps: attached()},
-			"cut " + volume1 + "; wait 1s for the guest to let go of " + volumeID(1) + "; delist " + volume1},
+			"cut " + volume1 + "; wait 1s for the guest to let go of " + volumeID(1) + "; forget-device " + volume1},
 		{"a volume was attached before the guest was started", disked(boot(3, running), 1),
 			Observed{Record: rec(3, nil), Taps: inHost(), ImageReady: true, VolumeReady: true, NetworkReady: true},
-			"enlist " + volume1 + "; start epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
+			"record-device " + volume1 + "; start epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 		{"a boot that has not run is not given what is to leave it", detaching(boot(3, running), 1, agentpb.Interface_ASKED),
 			Observed{Record: rec(3, nil), Taps: inHost(), ImageReady: true, VolumeReady: true, NetworkReady: true},
 			left + "; start epoch 3; attach tap00000000001 (eni-00000000001); resume epoch 3; seen epoch 3"},
@@ -314,7 +314,7 @@ func TestPlanBoot(t *testing.T) {
 			left + "; start epoch 3; attach tap00000000001 (eni-00000000001); resume epoch 3; seen epoch 3"},
 		{"its interfaces were changed while it was paused: it is started over", swapped,
 			Observed{Record: rec(3, nil), Guest: guest(3, hypervisor.Paused, ""), Taps: inHost(), ImageReady: true, VolumeReady: true, NetworkReady: true},
-			"destroy epoch 3: it was started with other devices, and never ran; enlist " + second + "; enlist tap00000000001 (eni-00000000001); start epoch 3; " +
+			"destroy epoch 3: it was started with other devices, and never ran; record-device " + second + "; record-device tap00000000001 (eni-00000000001); start epoch 3; " +
 				"attach " + second + "; attach tap00000000001 (eni-00000000001); resume epoch 3; seen epoch 3"},
 		{"an operator paused it: nothing is plugged", boot(3, running),
 			Observed{Record: rec(3, one), Guest: guest(3, hypervisor.Paused, ""), Taps: attached()}, ""},
@@ -325,7 +325,7 @@ func TestPlanBoot(t *testing.T) {
 			"end epoch 3: poweroff; " + leave},
 		{"an orphan that was being made is given up", nil,
 			Observed{Record: rec(3, nil), Taps: inHost()},
-			"end epoch 3: asked; " + untaps + "release epoch 3"},
+			"end epoch 3: asked; " + deleteTaps + "release epoch 3"},
 		{"an orphan's console is kept for a while", nil,
 			Observed{Record: rec(3, func(r *Record) { r.Ended = &Ending{}; r.Released = at.Add(-24 * time.Hour) })},
 			"wait 144h0m0s to keep the console; discard epoch 3"},

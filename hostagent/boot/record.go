@@ -38,7 +38,7 @@ const (
 	StepStarted = "domain-started"
 	StepResumed = "resumed"
 	StepReboot  = "rebooted"
-	StepLost    = "interface-lost" // somebody deleted its tap: the guest is to let it go, and gets it anew
+	StepLost    = "interface-lost" // somebody deleted its tap: the guest is to let it go, and gets it again
 	StepStopped = "stopped"
 	StepReady   = "ready-to-receive"
 	StepArrived = "arrived"
@@ -112,10 +112,10 @@ type Record struct {
 	Saved     bool   `json:"saved,omitempty"`
 	SaveError string `json:"save_error,omitempty"`
 
-	// Coming is set on a boot that another host's guest moves to. Until Arrived is, the
+	// Incoming is set on a boot that another host's guest moves to. Until Arrived is, the
 	// guest is that host's, and is not resumed here.
-	Coming  *Coming   `json:"coming,omitempty"`
-	Arrived time.Time `json:"arrived,omitzero"`
+	Incoming *IncomingMigration `json:"coming,omitempty"`
+	Arrived  time.Time          `json:"arrived,omitzero"`
 	// Going is the epoch of the last attempt to move the guest to another host, saved
 	// before it begins; Stays the last that failed or was not to be, after which the
 	// guest runs here. An attempt is never repeated.
@@ -131,8 +131,8 @@ type Record struct {
 	Timeline []Moment `json:"timeline,omitempty"`
 }
 
-// Coming is where a boot comes from.
-type Coming struct {
+// IncomingMigration is where a boot comes from.
+type IncomingMigration struct {
 	Host   string `json:"host"`
 	Epoch  int64  `json:"epoch"`
 	Shared bool   `json:"shared,omitempty"` // the volume is on storage that both hosts have

@@ -73,8 +73,8 @@ func (s *simulated) Instances() ([]string, error) { return s.disk.Names(simdisk.
 func (r *Record) clone() *Record {
 	out := *r
 	out.NICs, out.Disks, out.Timeline = slices.Clone(r.NICs), slices.Clone(r.Disks), slices.Clone(r.Timeline)
-	if r.Coming != nil {
-		out.Coming = new(*r.Coming)
+	if r.Incoming != nil {
+		out.Incoming = new(*r.Incoming)
 	}
 	if r.Ended != nil {
 		out.Ended = new(*r.Ended)

@@ -35,9 +35,9 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.Network.CreateTap(ctx, s.NIC)
 	case OpAttach:
 		return t.Network.AttachTap(ctx, s.NIC)
-	case OpUntap:
+	case OpDeleteTap:
 		return t.Network.RemoveTap(ctx, s.NIC)
-	case OpEnlist, OpDelist, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
+	case OpRecordDevice, OpForgetDevice, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
 		return t.deviceStep(ctx, s)
 	case OpStart:
 		return t.start(ctx)
@@ -153,7 +153,7 @@ func (t *task) ready(ctx context.Context, op Op) error {
 		l.image = true
 		t.note(l, StepImage, "")
 	case OpVolume:
-		disks, err := t.disks(ctx, t.o.Record.Coming != nil && !t.o.Record.Coming.Shared)
+		disks, err := t.disks(ctx, t.o.Record.Incoming != nil && !t.o.Record.Incoming.Shared)
 		if err != nil {
 			return err
 		}
@@ -163,7 +163,7 @@ func (t *task) ready(ctx context.Context, op Op) error {
 		if err := t.Network.Apply(ctx, t.want); err != nil {
 			return err
 		}
-		if r := t.o.Record; r.Coming != nil && !r.Arrived.IsZero() && t.Mover != nil {
+		if r := t.o.Record; r.Incoming != nil && !r.Arrived.IsZero() && t.Mover != nil {
 			if err := t.Mover.Settle(ctx, t.want); err != nil { // the guest is more than its connections
 				t.log().Warn("a guest arrived without its connections", "instance_id", t.instance, "boot", r.Epoch, "err", err)
 			}
@@ -355,7 +355,7 @@ func (t *task) end(e Ending) error {
 	if e.At.IsZero() {
 		e.At = t.at
 	}
-	if r := t.o.Record; e.Cause == CauseFailed && !r.Resuming && r.Coming == nil && r.Ended == nil {
+	if r := t.o.Record; e.Cause == CauseFailed && !r.Resuming && r.Incoming == nil && r.Ended == nil {
 		// Before anybody hears of the end: the next host may have the same storage.
 		for _, v := range r.volumes() {
 			if err := t.Volumes.Abandon(v); err != nil {

@@ -12,9 +12,9 @@ import (
 func (t *task) deviceStep(ctx context.Context, s Step) error {
 	r, d := t.o.Record, s.device()
 	switch s.Op {
-	case OpEnlist:
+	case OpRecordDevice:
 		r.put(d)
-	case OpDelist:
+	case OpForgetDevice:
 		if r.Resuming {
 			r.markDevice(d, deviceLetGo, t.at)
 		}

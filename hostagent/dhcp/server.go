@@ -149,7 +149,7 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 			err := s.cfg.InNamespace(seg.VPCID, func() error {
 				now, err := net.InterfaceByName(seg.Device)
 				if err == nil && now.Index != ifc.Index {
-					err = errors.New("the bridge was made anew")
+					err = errors.New("the bridge was made again")
 				}
 				return err
 			})

@@ -64,7 +64,7 @@ func (h *host) kvmGroup(context.Context, Config) Check {
 		return c
 	}
 	c.Status = Fail
-	c.Detail = fmt.Sprintf("QEMU's user %s may not open it (group %d, %v): libvirt then asks QEMU for its abilities anew at every start, for about a minute", u.name, st.Gid, info.Mode().Perm())
+	c.Detail = fmt.Sprintf("QEMU's user %s may not open it (group %d, %v): libvirt then asks QEMU for its abilities again at every start, for about a minute", u.name, st.Gid, info.Mode().Perm())
 	c.Fix = "chgrp kvm /dev/kvm; chmod 660 /dev/kvm"
 	c.apply = h.sh("chgrp kvm /dev/kvm && chmod 660 /dev/kvm")
 	return c

@@ -62,7 +62,7 @@ var Rules = []Rule{
 		Reason: "the lab knows Mica as its users do, by commands and their flags: what it breaks must not be part of it"},
 	{From: []string{"controlplane/...", "hostagent/...", "netplane/...", "imagestore/..."}, Deny: []string{"deploy/..."},
 		Reason: "Mica runs on machines; it does not know that some are the lab's"},
-	{From: []string{"..."}, Except: []string{"controlplane/consensus/..."}, Deny: []string{"github.com/hashicorp/raft", "github.com/hashicorp/raft-wal"},
+	{From: []string{"..."}, Except: []string{"controlplane/consensus/...", "internal/bench/raftbench"}, Deny: []string{"github.com/hashicorp/raft", "github.com/hashicorp/raft-wal"},
 		Reason: "raft has one importing package: its traps are handled once"},
 	{From: []string{"..."}, Except: []string{"controlplane/telemetry", "internal/bench"}, Deny: []string{"github.com/VictoriaMetrics/..."},
 		Reason: "the engines of metrics and logs promise no stable API: one package has to follow them, and the benchmark that has one as its baseline"},
@@ -72,6 +72,8 @@ var Rules = []Rule{
 		Reason: "libvirt is behind the hypervisor port"},
 	{From: []string{"..."}, Except: []string{"netplane/kernel/..."}, Deny: []string{"github.com/vishvananda/netlink", "github.com/coreos/go-iptables/..."},
 		Reason: "only one package changes the kernel's network"},
+	{From: []string{"..."}, Except: []string{"controlplane/store", "proto/agentpb"}, Deny: []string{"unsafe"},
+		Reason: "rows are decoded by address, for speed; all other code that is written by hand keeps Go's memory safety"},
 	{From: []string{"..."}, Deny: []string{"github.com/aws/..."},
 		Reason: "clients' libraries belong to the clients' tests, in a module of their own"},
 }

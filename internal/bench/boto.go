@@ -17,6 +17,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/internal/micabin"
 )
 
 // errLeftOut is the error of a bench whose other side is not on this machine.
@@ -106,7 +108,7 @@ func withBoto(ctx context.Context, fn func(*botoSide) error) error {
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "4096", "--sim-memory", "8192G", "--log-level", "warn",
 		}}
-		if err := command(ctx, "go", "build", "-o", c.bin, "github.com/micacloud/mica/cmd/mica"); err != nil {
+		if err := micabin.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()

@@ -16,6 +16,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/micacloud/mica/internal/micabin"
+
 	"github.com/micacloud/mica/controlplane/auth"
 )
 
@@ -61,7 +63,7 @@ func withCloud(ctx context.Context, fn func(*cloud) error) error {
 			return err
 		}
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer}
-		if err := command(ctx, "go", "build", "-o", c.bin, "github.com/micacloud/mica/cmd/mica"); err != nil {
+		if err := micabin.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		// What a bench that was killed left has the same names.

@@ -9,11 +9,11 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus/benchkit"
-	serverkit "github.com/micacloud/mica/controlplane/server/benchkit"
 	"github.com/micacloud/mica/controlplane/wire/wirebench"
 	"github.com/micacloud/mica/hostagent/imds/imdsbench"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/bench/apibench"
+	"github.com/micacloud/mica/internal/bench/raftbench"
 )
 
 // rowSize is about what one ImportKeyPair writes to the log.
@@ -41,11 +41,11 @@ func scratch(fn func(dir string) error) error {
 }
 
 // kit is one way to write to the log with a number of clients.
-type kit func(dir string) (benchkit.Result, error)
+type kit func(dir string) (raftbench.Result, error)
 
 // compare runs two kits by turns, each on a log of its own, and returns the medians of a
 // figure.
-func compare(rounds int, ours, baseline kit, figure func(benchkit.Result) time.Duration) (float64, float64, error) {
+func compare(rounds int, ours, baseline kit, figure func(raftbench.Result) time.Duration) (float64, float64, error) {
 	measure := func(do kit) func() (time.Duration, error) {
 		return func() (d time.Duration, err error) {
 			err = scratch(func(dir string) error {
@@ -60,33 +60,33 @@ func compare(rounds int, ours, baseline kit, figure func(benchkit.Result) time.D
 }
 
 func raw(clients int, span time.Duration) kit {
-	return func(dir string) (benchkit.Result, error) { return benchkit.RawApply(dir, clients, rowSize, span) }
+	return func(dir string) (raftbench.Result, error) { return raftbench.RawApply(dir, clients, rowSize, span) }
 }
 
 // mutationLatency is one client's: signature, transaction, fsync, answer.
 func mutationLatency(_ context.Context, quick bool) (float64, float64, error) {
-	ours := func(dir string) (benchkit.Result, error) { return serverkit.Mutations(dir, 1, pick(quick, 200, 6000)) }
-	return compare(pick(quick, 1, 7), ours, raw(1, pick(quick, 200*time.Millisecond, time.Second)), func(r benchkit.Result) time.Duration { return r.P50 })
+	ours := func(dir string) (raftbench.Result, error) { return apibench.Mutations(dir, 1, pick(quick, 200, 6000)) }
+	return compare(pick(quick, 1, 7), ours, raw(1, pick(quick, 200*time.Millisecond, time.Second)), func(r raftbench.Result) time.Duration { return r.P50 })
 }
 
 // each is the time a client's call takes of the whole: the inverse of the rate.
-func each(r benchkit.Result) time.Duration {
+func each(r raftbench.Result) time.Duration {
 	return time.Duration(float64(time.Second) / max(r.Rate, 1e-9))
 }
 
 // mutationRate is of transactions in the store, 256 at once.
 func mutationRate(_ context.Context, quick bool) (float64, float64, error) {
 	span := pick(quick, 200*time.Millisecond, 2*time.Second)
-	ours := func(dir string) (benchkit.Result, error) { return benchkit.Updates(dir, 256, span) }
+	ours := func(dir string) (raftbench.Result, error) { return raftbench.Updates(dir, 256, span) }
 	o, b, err := compare(pick(quick, 1, 5), ours, raw(256, span), each)
 	return 1 / o, 1 / b, err
 }
 
 // rates compares the rates of two kits.
-func rates(quick bool, ours, baseline func(dir string, d time.Duration) (benchkit.Result, error)) (float64, float64, error) {
+func rates(quick bool, ours, baseline func(dir string, d time.Duration) (raftbench.Result, error)) (float64, float64, error) {
 	span := pick(quick, 200*time.Millisecond, 2*time.Second)
-	bound := func(fn func(string, time.Duration) (benchkit.Result, error)) kit {
-		return func(dir string) (benchkit.Result, error) { return fn(dir, span) }
+	bound := func(fn func(string, time.Duration) (raftbench.Result, error)) kit {
+		return func(dir string) (raftbench.Result, error) { return fn(dir, span) }
 	}
 	o, b, err := compare(pick(quick, 1, 5), bound(ours), bound(baseline), each)
 	return 1 / o, 1 / b, err
@@ -95,23 +95,23 @@ func rates(quick bool, ours, baseline func(dir string, d time.Duration) (benchki
 // clusterRate is mutationRate with three voters that share this machine.
 func clusterRate(_ context.Context, quick bool) (float64, float64, error) {
 	return rates(quick,
-		func(dir string, d time.Duration) (benchkit.Result, error) { return benchkit.Updates3(dir, 256, d) },
-		func(dir string, d time.Duration) (benchkit.Result, error) {
-			return benchkit.RawApply3(dir, 256, rowSize, d)
+		func(dir string, d time.Duration) (raftbench.Result, error) { return raftbench.Updates3(dir, 256, d) },
+		func(dir string, d time.Duration) (raftbench.Result, error) {
+			return raftbench.RawApply3(dir, 256, rowSize, d)
 		})
 }
 
 func groupCommit(_ context.Context, quick bool) (float64, float64, error) {
-	side := func(on bool) func(string, time.Duration) (benchkit.Result, error) {
-		return func(dir string, d time.Duration) (benchkit.Result, error) { return benchkit.Grouped(dir, on, 256, d) }
+	side := func(on bool) func(string, time.Duration) (raftbench.Result, error) {
+		return func(dir string, d time.Duration) (raftbench.Result, error) { return raftbench.Grouped(dir, on, 256, d) }
 	}
 	return rates(quick, side(true), side(false))
 }
 
 func groupCommitSlow(_ context.Context, quick bool) (float64, float64, error) {
-	side := func(on bool) func(string, time.Duration) (benchkit.Result, error) {
-		return func(_ string, d time.Duration) (benchkit.Result, error) {
-			return benchkit.GroupedSlow(5*time.Millisecond, on, 256, d)
+	side := func(on bool) func(string, time.Duration) (raftbench.Result, error) {
+		return func(_ string, d time.Duration) (raftbench.Result, error) {
+			return raftbench.GroupedSlow(5*time.Millisecond, on, 256, d)
 		}
 	}
 	return rates(quick, side(true), side(false))
@@ -120,8 +120,8 @@ func groupCommitSlow(_ context.Context, quick bool) (float64, float64, error) {
 // requestRate is mutationRate with the clients on the other side of HTTP and SigV4, on the
 // same cores.
 func requestRate(_ context.Context, quick bool) (float64, float64, error) {
-	ours := func(dir string) (benchkit.Result, error) {
-		return serverkit.Mutations(dir, 256, pick(quick, 1000, 20000))
+	ours := func(dir string) (raftbench.Result, error) {
+		return apibench.Mutations(dir, 256, pick(quick, 1000, 20000))
 	}
 	o, b, err := compare(pick(quick, 1, 5), ours, raw(256, pick(quick, 200*time.Millisecond, 2*time.Second)), each)
 	return 1 / o, 1 / b, err

@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/micabin"
 )
 
 // filled is how many instances the full VPC has.
@@ -51,7 +53,7 @@ var launched = func() func(context.Context, bool) launchRates {
 // measure has two clouds of simulated hosts, each a process of its own, and launches by turns.
 func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err error) {
 	bin := filepath.Join(dir, "mica")
-	if err := command(ctx, "go", "build", "-o", bin, "github.com/micacloud/mica/cmd/mica"); err != nil {
+	if err := micabin.Build(ctx, bin); err != nil {
 		return err
 	}
 	var clouds [2]*launcher

@@ -8,11 +8,12 @@ import (
 	"net"
 	"net/netip"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/micabin"
 
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/deploy/lab"
@@ -70,8 +71,8 @@ func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
 		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2)),
 		Flags: []string{"--root-access-key", labSigner.AccessKey, "--root-secret-key", labSigner.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}
-	if out, err := exec.CommandContext(ctx, "go", "build", "-o", s.Binary, "github.com/micacloud/mica/cmd/mica").CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("%w: %s", err, out)
+	if err := micabin.Build(ctx, s.Binary); err != nil {
+		return nil, err
 	}
 	l, err := lab.Create(filepath.Join(dir, "lab"), s, nil)
 	if err != nil {

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/micabin"
 )
 
 // A user of five groups has ten policies of each, and a policy 20 statements.
@@ -24,7 +26,7 @@ func rights(ctx context.Context, quick bool) (ours, baseline float64, err error)
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "1024", "--sim-memory", "2048G", "--pprof", "--log-level", "warn",
 		}}
-		if err := command(ctx, "go", "build", "-o", c.bin, "github.com/micacloud/mica/cmd/mica"); err != nil {
+		if err := micabin.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	ec2kit "github.com/micacloud/mica/controlplane/ec2/benchkit"
-	"github.com/micacloud/mica/controlplane/lifecycle/benchkit"
 	"github.com/micacloud/mica/controlplane/schedule"
+	"github.com/micacloud/mica/internal/bench/ec2bench"
+	"github.com/micacloud/mica/internal/bench/placebench"
 )
 
 const seed = 7
@@ -17,14 +17,14 @@ const seed = 7
 // placements returns how many placements a second there are in clouds of two sizes, by
 // turns. Both begin as full, and the same is asked of both.
 func placements(quick bool, hosts, others int) (ours, baseline float64, err error) {
-	clouds := make([]*benchkit.Cloud, 2)
+	clouds := make([]*placebench.Cloud, 2)
 	for i, n := range []int{hosts, others} {
-		if clouds[i], err = benchkit.NewCloud(pick(quick, n/50, n), seed, schedule.Policy{}); err != nil {
+		if clouds[i], err = placebench.NewCloud(pick(quick, n/50, n), seed, schedule.Policy{}); err != nil {
 			return 0, 0, err
 		}
 	}
 	n := pick(quick, 100, 1500) // five rounds leave room in the smaller one
-	side := func(c *benchkit.Cloud) func() (time.Duration, error) {
+	side := func(c *placebench.Cloud) func() (time.Duration, error) {
 		return func() (time.Duration, error) { return timed(func() error { _, err := c.Place(n); return err }) }
 	}
 	o, b, err := turns(pick(quick, 1, 5), side(clouds[0]), side(clouds[1]))
@@ -45,7 +45,7 @@ func placementScale(_ context.Context, quick bool) (float64, float64, error) {
 }
 
 func packing(_ context.Context, quick bool) (float64, float64, error) {
-	return benchkit.Packing(pick(quick, 1000, 20_000), seed)
+	return placebench.Packing(pick(quick, 1000, 20_000), seed)
 }
 
 // fleet is what a large number of instances costs.
@@ -67,16 +67,16 @@ var instances = func() func(quick bool) fleet {
 }()
 
 func measureInstances(few, many int) (f fleet, err error) {
-	small, err := ec2kit.NewCloud(few)
+	small, err := ec2bench.NewCloud(few)
 	if err != nil {
 		return f, err
 	}
-	before := ec2kit.Heap()
-	large, err := ec2kit.NewCloud(many)
+	before := ec2bench.Heap()
+	large, err := ec2bench.NewCloud(many)
 	if err != nil {
 		return f, err
 	}
-	f.each = float64(ec2kit.Heap()-before) / float64(many)
+	f.each = float64(ec2bench.Heap()-before) / float64(many)
 	if f.page, f.few, err = pages(large, many, small, few); err != nil {
 		return f, err
 	}
@@ -95,7 +95,7 @@ func measureInstances(few, many int) (f fleet, err error) {
 // kept of them, as they do on a server of that size. Both are in one heap: its collections
 // are rare and fall on either. A small fleet alone would be collected more often, which
 // makes its pages slower: the comparison is the harder one.
-func pages(large *ec2kit.Cloud, many int, small *ec2kit.Cloud, few int) (page, fewer float64, err error) {
+func pages(large *ec2bench.Cloud, many int, small *ec2bench.Cloud, few int) (page, fewer float64, err error) {
 	rounds := min(300, many/1000-1)
 	a, err := large.Pager(rounds)
 	if err != nil {

@@ -15,10 +15,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/micabin"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/testkit"
@@ -34,20 +35,6 @@ const (
 
 // patience bounds every wait: a machine may be slow, and busy with other tests.
 const patience = 5 * time.Minute
-
-var build = sync.OnceValues(func() (string, error) {
-	dir, err := os.MkdirTemp("", "mica-cluster-")
-	if err != nil {
-		return "", err
-	}
-	bin := filepath.Join(dir, "mica")
-	cmd := exec.Command("go", "build", "-o", bin, "github.com/micacloud/mica/cmd/mica")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("building mica: %w\n%s", err, out)
-	}
-	return bin, nil
-})
 
 // Cluster is servers and agents with directories of their own.
 type Cluster struct {
@@ -76,7 +63,7 @@ type Process struct {
 // its folder.
 func Start(t testing.TB, servers, agents int, flags ...string) *Cluster {
 	t.Helper()
-	bin, err := build()
+	bin, err := micabin.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/micabin"
+
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/pki"
 	"github.com/micacloud/mica/internal/testkit"
@@ -26,7 +28,7 @@ import (
 
 func TestMain(m *testing.M) {
 	code := m.Run()
-	if bin, err := build(); err == nil {
+	if bin, err := micabin.Shared(); err == nil {
 		os.RemoveAll(filepath.Dir(bin))
 	}
 	os.Exit(code)

@@ -60,7 +60,7 @@ func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
 		"a new server":       forged(t, ca, pki.RoleServer, ids.New(ids.Server)),
 		"the other server":   forged(t, ca, pki.RoleServer, other.ID()),
 		"a new host":         forged(t, ca, pki.RoleHost, ids.New(ids.Host)),
-		"the host, anew":     forged(t, ca, pki.RoleHost, host.ID()),
+		"the host, again":    forged(t, ca, pki.RoleHost, host.ID()),
 		"a server as a host": forged(t, ca, pki.RoleHost, other.ID()),
 	} {
 		for _, to := range c.Servers {

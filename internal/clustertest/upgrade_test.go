@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/micabin"
+
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -71,7 +73,7 @@ func TestUpgrade(t *testing.T) {
 }
 
 func upgradeFrom(t *testing.T, old string) {
-	today, err := build()
+	today, err := micabin.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}

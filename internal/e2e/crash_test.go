@@ -24,7 +24,7 @@ var (
 	}
 	terminatePoints = []string{
 		"server.committed.TerminateInstances", "boot.before.destroy", "boot.after.destroy", "boot.before.end", "boot.after.end",
-		"boot.after.forget", "boot.before.untap", "boot.after.untap", "boot.after.release", "volume.before", "volume.after",
+		"boot.after.forget", "boot.before.delete-tap", "boot.after.delete-tap", "boot.after.release", "volume.before", "volume.after",
 	}
 )
 
@@ -79,7 +79,7 @@ func TestKilledAtEveryPoint(t *testing.T) {
 			m.Stop()
 			m.arm(t, point)
 			_, _ = m.Call("TerminateInstances", "InstanceId.1", id) // its answer may be lost
-			if strings.HasSuffix(point, "untap") && !m.diesFirst(t, id) {
+			if strings.HasSuffix(point, "delete-tap") && !m.diesFirst(t, id) {
 				t.Log("the network's own look removed the tap before the boot did")
 				m.Stop()
 			} else {
@@ -130,8 +130,8 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 		}
 	}
 	attach := []string{"NetworkInterfaceId", eni, "InstanceId", id, "DeviceIndex", "1"}
-	attachPoints := []string{"server.committed.AttachNetworkInterface", "agent.assigned", "boot.before.enlist", "boot.after.tap", "boot.after.plug", "boot.after.link"}
-	detachPoints := []string{"server.committed.DetachNetworkInterface", "agent.assigned", "boot.before.unplug", "boot.after.unplug", "boot.before.delist", "boot.after.delist"}
+	attachPoints := []string{"server.committed.AttachNetworkInterface", "agent.assigned", "boot.before.record-device", "boot.after.tap", "boot.after.plug", "boot.after.link"}
+	detachPoints := []string{"server.committed.DetachNetworkInterface", "agent.assigned", "boot.before.unplug", "boot.after.unplug", "boot.before.forget-device", "boot.after.forget-device"}
 	for n := range attachPoints {
 		killed(attachPoints[n], "AttachNetworkInterface", attach...)
 		attachment := regexp.MustCompile("<attachmentId>(.*?)</attachmentId>").FindStringSubmatch(until("attached"))[1]

@@ -21,6 +21,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/micabin"
+
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
@@ -75,24 +77,10 @@ func (m *Mica) NewAccount(name string) *Mica {
 	return &other
 }
 
-var build = sync.OnceValues(func() (string, error) {
-	dir, err := os.MkdirTemp("", "mica-e2e-")
-	if err != nil {
-		return "", err
-	}
-	bin := filepath.Join(dir, "mica")
-	cmd := exec.Command("go", "build", "-o", bin, "github.com/micacloud/mica/cmd/mica")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("building mica: %w\n%s", err, out)
-	}
-	return bin, nil
-})
-
 // Main runs a package's tests and removes the binary that they shared.
 func Main(m *testing.M) {
 	code := m.Run()
-	if bin, err := build(); err == nil {
+	if bin, err := micabin.Shared(); err == nil {
 		os.RemoveAll(filepath.Dir(bin))
 	}
 	os.Exit(code)
@@ -101,7 +89,7 @@ func Main(m *testing.M) {
 // Start runs a Mica until the test ends. Whatever it has on the host goes with it.
 func Start(t testing.TB, opt Options) *Mica {
 	t.Helper()
-	bin, err := build()
+	bin, err := micabin.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,6 +22,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/micabin"
+
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/guestimg"
@@ -87,8 +89,8 @@ func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...
 	for _, c := range change {
 		c(&s)
 	}
-	if out, err := exec.Command("go", "build", "-o", s.Binary, "github.com/micacloud/mica/cmd/mica").CombinedOutput(); err != nil {
-		return fmt.Errorf("%w: %s", err, out)
+	if err := micabin.Build(context.Background(), s.Binary); err != nil {
+		return err
 	}
 	if c.Lab, err = lab.Create(filepath.Join(dir, "lab"), s, nil); err != nil {
 		return err

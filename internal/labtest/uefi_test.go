@@ -30,7 +30,7 @@ func (c *cluster) movesByUEFI(t *testing.T) {
 		t.Fatal(err)
 	}
 	if again := c.settled(t, id); again.Pid == g.Pid {
-		t.Errorf("it was not booted anew: %+v", again)
+		t.Errorf("it was not booted again: %+v", again)
 	}
 	volume := between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<volumeId>", "</volumeId>")
 	for _, kept := range []string{".vars", ".tpm"} {

@@ -7,7 +7,6 @@ package loop
 import (
 	"container/heap"
 	"context"
-	"errors"
 	"fmt"
 	"iter"
 	"log/slog"
@@ -19,15 +18,6 @@ import (
 // Func makes one key right. It must be idempotent and safe to stop anywhere. A
 // positive again asks to be called for the key after that time.
 type Func[K comparable] func(ctx context.Context, key K) (again time.Duration, err error)
-
-// Terminal marks an error that trying again cannot cure: it is logged, and the key
-// rests until a hint or a resync.
-func Terminal(err error) error { return terminal{err} }
-
-type terminal struct{ error }
-
-// Unwrap lets errors.Is see the cause.
-func (t terminal) Unwrap() error { return t.error }
 
 // Loop drives a Func. The exported fields are set before Run and not changed.
 type Loop[K comparable] struct {
@@ -168,10 +158,6 @@ func (l *Loop[K]) one(ctx context.Context, key K) {
 		l.at(key, time.Now().Add(again))
 	case err == nil:
 	default:
-		if _, ok := errors.AsType[terminal](err); ok {
-			l.Log.Error("reconcile gave up", "loop", l.Name, "key", key, "err", err)
-			return
-		}
 		pause := min(l.Backoff[0]<<min(fails-1, 16), l.Backoff[1])
 		l.Log.Warn("reconcile failed", "loop", l.Name, "key", key, "err", err, "retry", pause)
 		l.at(key, time.Now().Add(pause))

@@ -91,27 +91,22 @@ func TestOneKeyIsNeverDoneTwiceAtOnce(t *testing.T) {
 	})
 }
 
-// TestPanicAndTerminal: neither stops the loop; a terminal error is not retried.
-func TestPanicAndTerminal(t *testing.T) {
+func TestAPanicStopsNoOtherKey(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var good, bad atomic.Int64
+		var good atomic.Int64
 		l := newLoop(func(_ context.Context, k string) (time.Duration, error) {
-			switch k {
-			case "panics":
+			if k == "panics" {
 				panic("oh")
-			case "terminal":
-				bad.Add(1)
-				return 0, Terminal(io.EOF)
 			}
 			good.Add(1)
 			return 5 * time.Second, nil
-		}, "panics", "terminal", "good")
+		}, "panics", "good")
 		l.Resync = time.Hour
 		ctx, cancel := context.WithTimeout(t.Context(), 21*time.Second)
 		defer cancel()
 		l.Run(ctx)
-		if good.Load() != 5 || bad.Load() != 1 {
-			t.Errorf("good %d times, terminal %d times", good.Load(), bad.Load())
+		if good.Load() != 5 {
+			t.Errorf("good %d times", good.Load())
 		}
 	})
 }

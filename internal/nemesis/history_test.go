@@ -10,7 +10,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// What users see is held against a model, by porcupine: each token is an object of its
+// What users see is compared with a model, by porcupine: each token is an object of its
 // own, with the instances that it made. An instance is in one of EC2's states and moves by
 // itself along paths that EC2 documents; a call moves it too, and says where it was and
 // where it is. The model keeps the set of states that an instance may be in: an answer

@@ -129,7 +129,7 @@ func room(v store.Reader, i *model.Instance, b *model.Boot) bool {
 	place, _ := schedule.Place(lifecycle.View(v, i.Region, schedule.Policy{}), schedule.Request{
 		Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB, Min: 1, Max: 1,
 	})
-	return len(place.Spots) > 0
+	return len(place.Assignments) > 0
 }
 
 // unequal compares all servers' bytes.

@@ -214,7 +214,7 @@ func TestRestartKeepsPacketsFlowing(t *testing.T) {
 		}
 	}
 	if after := s.made(); after != before {
-		t.Errorf("something was made anew:\n%s\nbefore:\n%s", after, before)
+		t.Errorf("something was made again:\n%s\nbefore:\n%s", after, before)
 	}
 
 	// Killed after each step of a change, now here, now there.

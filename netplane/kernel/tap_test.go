@@ -33,7 +33,7 @@ func TestRealTap(t *testing.T) {
 	}
 	f := openTap(t, tap) // as QEMU does
 	if err := w.k.CreateTap(t.Context(), tap); !errors.Is(err, kernel.ErrTapBusy) {
-		t.Errorf("a tap in use was made anew: %v", err)
+		t.Errorf("a tap in use was made again: %v", err)
 	}
 	w.apply()
 	if steps := w.k.LastSteps(); len(steps) > 0 {
@@ -63,7 +63,7 @@ func TestRealTap(t *testing.T) {
 		t.Error("a foreign MAC passed the tap")
 	}
 	if err := w.k.CreateTap(t.Context(), tap); !errors.Is(err, kernel.ErrTapBusy) {
-		t.Errorf("a tap in use in the VPC was made anew: %v", err)
+		t.Errorf("a tap in use in the VPC was made again: %v", err)
 	}
 	f.Close()
 	must(t, w.k.CreateTap(t.Context(), tap)) // the guest stopped and starts again

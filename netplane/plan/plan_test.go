@@ -1,7 +1,6 @@
 package plan_test
 
 import (
-	"flag"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -12,8 +11,6 @@ import (
 
 	"github.com/micacloud/mica/netplane/plan"
 )
-
-var update = flag.Bool("update", false, "write the golden files")
 
 func addr(s string) netip.Addr     { return netip.MustParseAddr(s) }
 func prefix(s string) netip.Prefix { return netip.MustParsePrefix(s) }
@@ -93,7 +90,7 @@ func TestGolden(t *testing.T) {
 				t.Fatal(err)
 			}
 			file := filepath.Join("testdata", name+".golden")
-			if *update {
+			if os.Getenv("MICA_UPDATE") != "" {
 				if err := os.WriteFile(file, []byte(d.String()), 0o644); err != nil {
 					t.Fatal(err)
 				}
@@ -103,7 +100,7 @@ func TestGolden(t *testing.T) {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(string(want), d.String()); diff != "" {
-				t.Errorf("-want +got (go test -update writes it again):\n%s", diff)
+				t.Errorf("-want +got (MICA_UPDATE=1 writes it again):\n%s", diff)
 			}
 		})
 	}

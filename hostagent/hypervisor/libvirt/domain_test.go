@@ -1,7 +1,6 @@
 package libvirt
 
 import (
-	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,8 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
-
-var update = flag.Bool("update", false, "write the golden files")
 
 func goldenSpecs() map[string]hypervisor.Spec {
 	plain := hypervisor.Spec{
@@ -45,7 +42,7 @@ func TestDomainXML(t *testing.T) {
 				t.Fatal(err)
 			}
 			file := filepath.Join("testdata", name+".xml")
-			if *update {
+			if os.Getenv("MICA_UPDATE") != "" {
 				if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
 					t.Fatal(err)
 				}
@@ -55,7 +52,7 @@ func TestDomainXML(t *testing.T) {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(string(want), got); diff != "" {
-				t.Errorf("domain XML (-golden +got; run with -update if it is meant):\n%s", diff)
+				t.Errorf("domain XML (-golden +got; run with MICA_UPDATE=1 if it is meant):\n%s", diff)
 			}
 			if _, err := exec.LookPath("xmllint"); err == nil { // virt-xml-validate needs it
 				if out, err := exec.Command("virt-xml-validate", file, "domain").CombinedOutput(); err != nil {

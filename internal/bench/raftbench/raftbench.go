@@ -1,7 +1,7 @@
-// Package benchkit measures updates against Raft alone on the same kind of log, for
+// Package raftbench measures updates against Raft alone on the same kind of log, for
 // `make bench`. Both sides run in this process, in folders of the caller's choice: they
 // should be on the disk that is asked about.
-package benchkit
+package raftbench
 
 import (
 	"context"
@@ -105,7 +105,7 @@ func measure(clients int, d time.Duration, ask func(client, i int) error) (Resul
 	elapsed := time.Since(start)
 	all := slices.Concat(took...)
 	if err := errors.Join(failed...); err != nil || len(all) == 0 {
-		return Result{}, errors.Join(errors.New("benchkit: no measurement"), err)
+		return Result{}, errors.Join(errors.New("raftbench: no measurement"), err)
 	}
 	slices.Sort(all)
 	return Result{Clients: clients, Rate: float64(len(all)) / elapsed.Seconds(), P50: all[len(all)/2], P99: all[len(all)*99/100]}, nil

@@ -1,4 +1,4 @@
-package benchkit
+package agentbench
 
 import (
 	"context"

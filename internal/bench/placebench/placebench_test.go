@@ -1,4 +1,4 @@
-package benchkit
+package placebench
 
 import (
 	"testing"

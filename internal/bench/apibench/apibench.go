@@ -1,6 +1,6 @@
-// Package benchkit measures the API as clients see it, for `make bench`: signed
+// Package apibench measures the API as clients see it, for `make bench`: signed
 // requests over TCP, the whole chain, a real action, and the log on disk.
-package benchkit
+package apibench
 
 import (
 	"bufio"
@@ -23,12 +23,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/consensus/benchkit"
 	"github.com/micacloud/mica/controlplane/ec2"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/server"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/internal/bench/raftbench"
 )
 
 const (
@@ -41,8 +41,8 @@ const (
 // returns how often and how fast they were answered. The server is one voter with its
 // log in dir, which must be empty. Requests are signed before the clock starts: the
 // clients' own work is not what is asked about.
-func Mutations(dir string, clients, n int) (r benchkit.Result, err error) {
-	node, err := benchkit.OpenNode(dir)
+func Mutations(dir string, clients, n int) (r raftbench.Result, err error) {
+	node, err := raftbench.OpenNode(dir)
 	if err != nil {
 		return r, err
 	}
@@ -103,14 +103,14 @@ func request(signer auth.Signer, host, name string) ([]byte, error) {
 }
 
 // measure sends each client's requests one after the other.
-func measure(address string, work [][][]byte) (benchkit.Result, error) {
+func measure(address string, work [][][]byte) (raftbench.Result, error) {
 	var wg sync.WaitGroup
 	took, failed := make([][]time.Duration, len(work)), make([]error, len(work))
 	conns := make([]net.Conn, len(work))
 	for i := range conns {
 		c, err := net.Dial("tcp", address)
 		if err != nil {
-			return benchkit.Result{}, err
+			return raftbench.Result{}, err
 		}
 		defer c.Close()
 		conns[i] = c
@@ -123,10 +123,10 @@ func measure(address string, work [][][]byte) (benchkit.Result, error) {
 	elapsed := time.Since(start)
 	all := slices.Concat(took...)
 	if err := errors.Join(failed...); err != nil || len(all) == 0 {
-		return benchkit.Result{}, cmp.Or(err, errors.New("benchkit: nothing was asked"))
+		return raftbench.Result{}, cmp.Or(err, errors.New("apibench: nothing was asked"))
 	}
 	slices.Sort(all)
-	return benchkit.Result{Clients: len(work), Rate: float64(len(all)) / elapsed.Seconds(), P50: all[len(all)/2], P99: all[len(all)*99/100]}, nil
+	return raftbench.Result{Clients: len(work), Rate: float64(len(all)) / elapsed.Seconds(), P50: all[len(all)/2], P99: all[len(all)*99/100]}, nil
 }
 
 // ask is as little of an HTTP client as will do: it shares the machine's cores with
@@ -169,7 +169,7 @@ func readAnswer(r *bufio.Reader) error {
 	}
 	if !strings.Contains(status, " 200 ") {
 		text, _ := io.ReadAll(io.LimitReader(r, int64(length)))
-		return fmt.Errorf("benchkit: %s%s", status, text)
+		return fmt.Errorf("apibench: %s%s", status, text)
 	}
 	_, err = r.Discard(length)
 	return err

@@ -1,5 +1,5 @@
-// Package benchkit measures what a server spends on agents that do nothing but beat.
-package benchkit
+// Package agentbench measures what a server spends on agents that do nothing but beat.
+package agentbench
 
 import (
 	"context"

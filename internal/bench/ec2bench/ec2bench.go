@@ -1,6 +1,6 @@
-// Package benchkit measures what many instances cost, for `make bench`: memory, pages of
+// Package ec2bench measures what many instances cost, for `make bench`: memory, pages of
 // DescribeInstances, and reading a snapshot. The rows are as RunInstances makes them.
-package benchkit
+package ec2bench
 
 import (
 	"context"

@@ -1,16 +1,16 @@
-package benchkit
+package apibench
 
 import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus/benchkit"
+	"github.com/micacloud/mica/internal/bench/raftbench"
 )
 
 // The bars themselves are `make bench`'s; this shows that both sides can be measured.
 func TestMutations(t *testing.T) {
 	for _, clients := range []int{1, 256} {
-		raw, err := benchkit.RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)
+		raw, err := raftbench.RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)
 		if err != nil {
 			t.Fatal(err)
 		}

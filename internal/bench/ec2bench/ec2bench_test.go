@@ -1,4 +1,4 @@
-package benchkit
+package ec2bench
 
 import (
 	"os"

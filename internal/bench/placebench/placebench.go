@@ -1,6 +1,6 @@
-// Package benchkit measures placements, for `make bench`: the scheduler in the leader's
+// Package placebench measures placements, for `make bench`: the scheduler in the leader's
 // transactions as they are, over clouds of any size. There is no disk and no network in it.
-package benchkit
+package placebench
 
 import (
 	"errors"
@@ -79,10 +79,10 @@ func (c *Cloud) Place(n int) (float64, error) {
 		instance := &model.Instance{ID: fmt.Sprintf("i-%017x", c.boots), Epoch: 1}
 		err := c.update(i, func(tx *store.Tx) error {
 			place, why := schedule.Place(lifecycle.View(tx, region, c.policy), r)
-			if len(place.Spots) != 1 {
+			if len(place.Assignments) != 1 {
 				return fmt.Errorf("no room for %+v: %v", size, why)
 			}
-			return lifecycle.BeginIn(tx, instance, size, place.Spots[0])
+			return lifecycle.BeginIn(tx, instance, size, place.Assignments[0])
 		})
 		if err != nil {
 			return 0, err
@@ -147,12 +147,12 @@ func (c *Cloud) begin(tx *store.Tx, g *trace) error {
 	place, why := schedule.Place(lifecycle.View(tx, region, c.policy), schedule.Request{
 		Zones: zones[:1], Arch: "x86_64", VCPUs: g.size.VCPUs, MemoryMiB: g.size.MemoryMiB, Min: 1, Max: 1,
 	})
-	if len(place.Spots) != 1 {
+	if len(place.Assignments) != 1 {
 		return fmt.Errorf("no room for %+v: %v", g.size, why)
 	}
-	g.host = place.Spots[0].Host
+	g.host = place.Assignments[0].Host
 	i := &model.Instance{ID: g.id, Epoch: 1, Desired: model.WantRunning, DesiredAt: tx.Now(), LaunchTime: tx.Now()}
-	return errors.Join(store.Instances.Put(tx, i), lifecycle.BeginIn(tx, i, g.size, place.Spots[0]))
+	return errors.Join(store.Instances.Put(tx, i), lifecycle.BeginIn(tx, i, g.size, place.Assignments[0]))
 }
 
 func end(tx *store.Tx, g trace) error {

@@ -1,4 +1,4 @@
-package benchkit
+package raftbench
 
 import (
 	"testing"
