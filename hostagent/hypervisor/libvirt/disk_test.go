@@ -56,7 +56,7 @@ func TestADiskUnderARunningGuest(t *testing.T) {
 	says("cat /sys/block/vdb/serial", d.Serial)
 	says("cat /sys/block/vdb/size", fmt.Sprint(1<<21))
 	limits("<target dev='vdf' bus='virtio'/>", "<total_iops_sec>3000<", "<total_bytes_sec>131072000<", "<size_iops_sec>262144<")
-	r.shell(t, s, "echo kept-by-the-volume > /dev/vdb; sync")
+	says("echo kept-by-the-volume > /dev/vdb && sync && echo written", "written")
 	d.Shape = hypervisor.Shape{SizeGiB: 3, IOPS: 500}
 	plug(hypervisor.Up)
 	says("cat /sys/block/vdb/size", fmt.Sprint(3<<21))
@@ -64,7 +64,7 @@ func TestADiskUnderARunningGuest(t *testing.T) {
 	plug(hypervisor.Gone)
 	testkit.Wait(t, time.Minute, "the guest to let go", func() bool { return r.guest(t).Disks[d.Serial] == hypervisor.Gone })
 	plug(hypervisor.Up)
-	says("head -n 1 /dev/vdb", "kept-by-the-volume")
+	says("head -c 19 /dev/vdb", "kept-by-the-volume")
 }
 
 // A disk that is taken by force leaves its file free for others, whatever the guest does. That takes

@@ -124,7 +124,8 @@ func (r *rig) ready(t *testing.T, s hypervisor.Spec) {
 
 // shell types a line on the guest's serial console, and waits for its echo, with the line's
 // end: QEMU drops what is on its way to the guest when the client hangs up, and the next line
-// would be the rest of this one.
+// would be the rest of this one. That can still happen when a line is typed twice, and the echo of the
+// first is taken for that of the second. So each line begins with Ctrl-U, which erases such a rest.
 func (r *rig) shell(t *testing.T, s hypervisor.Spec, line string) {
 	t.Helper()
 	c, err := net.Dial("unix", s.ConsoleSocket)
@@ -135,7 +136,7 @@ func (r *rig) shell(t *testing.T, s hypervisor.Spec, line string) {
 	if err := c.SetDeadline(time.Now().Add(2 * time.Minute)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := io.WriteString(c, line+"\n"); err != nil {
+	if _, err := io.WriteString(c, "\x15"+line+"\n"); err != nil {
 		t.Fatal(err)
 	}
 	var got []byte
