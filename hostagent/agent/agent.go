@@ -36,6 +36,7 @@ import (
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/loop"
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -181,9 +182,9 @@ type network interface {
 	// leases says what DHCP tells each of an instance's interfaces, for people.
 	leases(b *agentpb.Boot) []string
 	// probe sends one packet in an interface's place.
-	probe(ctx context.Context, p kernel.Probe) (kernel.ProbeResult, error)
+	probe(ctx context.Context, p probe.Packet) (probe.Result, error)
 	// watch looks out for one that is sent elsewhere.
-	watch(ctx context.Context, w kernel.Watch) (watching, error)
+	watch(ctx context.Context, w probe.Watch) (watching, error)
 	// dialFrom connects to a guest from an instance connect endpoint that is here.
 	dialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/flowlog"
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -100,9 +100,9 @@ func (n *hostNetwork) logFlows(ctx context.Context, vpcID string) error {
 	watched := make(chan error, 1)
 	go func() {
 		defer cancel()
-		watched <- n.kernel.WatchFlows(ctx, vpcID, kernel.FlowWatch{
-			Ended:    func(f kernel.Flow) { locked(func() { r.Ended(f, time.Now()) }) },
-			Rejected: func(p kernel.Reject) { locked(func() { r.Rejected(p, time.Now()) }) },
+		watched <- n.kernel.WatchFlows(ctx, vpcID, conntrack.FlowWatch{
+			Ended:    func(f conntrack.Flow) { locked(func() { r.Ended(f, time.Now()) }) },
+			Rejected: func(p conntrack.Reject) { locked(func() { r.Rejected(p, time.Now()) }) },
 			Lost:     func() { locked(r.Lost) },
 		})
 	}()

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/hostagent/ntp"
 	"github.com/micacloud/mica/internal/failpoint"
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -385,12 +386,12 @@ func (n *hostNetwork) objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Ob
 }
 
 // probe implements network.
-func (n *hostNetwork) probe(ctx context.Context, p kernel.Probe) (kernel.ProbeResult, error) {
+func (n *hostNetwork) probe(ctx context.Context, p probe.Packet) (probe.Result, error) {
 	return n.kernel.Probe(ctx, p)
 }
 
 // watch implements network.
-func (n *hostNetwork) watch(ctx context.Context, w kernel.Watch) (watching, error) {
+func (n *hostNetwork) watch(ctx context.Context, w probe.Watch) (watching, error) {
 	return n.kernel.Watch(ctx, w)
 }
 

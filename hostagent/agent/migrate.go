@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -47,7 +48,7 @@ type flows struct {
 
 // Dump implements migrate.Flows.
 func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
-	out := map[string][]kernel.Carried{}
+	out := map[string][]conntrack.Carried{}
 	for vpc, of := range addressesOf(b) {
 		var err error
 		if out[vpc], err = f.kernel.Flows(ctx, vpc, of); err != nil {
@@ -59,7 +60,7 @@ func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
 
 // Restore implements migrate.Flows.
 func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error {
-	var in map[string][]kernel.Carried
+	var in map[string][]conntrack.Carried
 	var errs []error
 	if len(text) > 0 {
 		errs = append(errs, json.Unmarshal(text, &in))

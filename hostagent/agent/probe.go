@@ -10,7 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -34,8 +34,8 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 }
 
 // probeOf reads a command, which comes from a server but makes a packet of a guest's.
-func probeOf(in *agentpb.Probe) (p kernel.Probe, err error) {
-	p = kernel.Probe{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
+func probeOf(in *agentpb.Probe) (p probe.Packet, err error) {
+	p = probe.Packet{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
 	if p.Source, err = probeAddress(in.Source); err != nil {
 		return p, err
 	}
@@ -67,7 +67,7 @@ func probePort(n int32) error {
 	return nil
 }
 
-func probeResult(r kernel.ProbeResult) *agentpb.ProbeResult {
+func probeResult(r probe.Result) *agentpb.ProbeResult {
 	out := &agentpb.ProbeResult{Unsent: r.Unsent, SourcePort: int32(r.SourcePort), Passed: r.Passed, Answered: r.Answered}
 	out.Reached, out.Moved = end(r.Reached), counters(r.Moved)
 	return out
@@ -85,7 +85,7 @@ func end(a netip.AddrPort) string {
 	return a.String()
 }
 
-func counters(list []kernel.Counter) (out []*agentpb.Counter) {
+func counters(list []probe.Counter) (out []*agentpb.Counter) {
 	for _, c := range list {
 		out = append(out, &agentpb.Counter{VpcId: c.VPC, Table: c.Table, Rule: c.Rule})
 	}

@@ -17,19 +17,19 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // probed is a host's network that notes what it was to send.
 type probed struct {
 	*simNetwork
-	asked kernel.Probe
-	did   kernel.ProbeResult
+	asked probe.Packet
+	did   probe.Result
 	err   error
 }
 
-func (p *probed) probe(_ context.Context, in kernel.Probe) (kernel.ProbeResult, error) {
+func (p *probed) probe(_ context.Context, in probe.Packet) (probe.Result, error) {
 	p.asked = in
 	return p.did, p.err
 }
@@ -44,7 +44,7 @@ func TestProbeCommand(t *testing.T) {
 	good := func() *agentpb.Probe {
 		return &agentpb.Probe{VpcId: "vpc-1", InterfaceId: "eni-1", Source: "10.0.0.4", Destination: "10.0.0.5", Protocol: 6, SourcePort: 49152, Port: 443, Others: []string{"vpc-2"}}
 	}
-	net.did = kernel.ProbeResult{SourcePort: 49153, Passed: []string{"vpc-1"}, Reached: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Moved: []kernel.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
+	net.did = probe.Result{SourcePort: 49153, Passed: []string{"vpc-1"}, Reached: netip.MustParseAddrPort("10.0.0.5:443"), Answered: true, Moved: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A egress -j x"}}}
 	r := ask(good())
 	got := new(agentpb.ProbeResult)
 	if err := proto.Unmarshal(r.Data, got); err != nil || r.Id != 3 || r.Error != "" {
@@ -54,7 +54,7 @@ func TestProbeCommand(t *testing.T) {
 	if !proto.Equal(got, want) {
 		t.Errorf("the reply is %v", got)
 	}
-	asked := kernel.Probe{VPC: "vpc-1", ENI: "eni-1", Source: netip.MustParseAddr("10.0.0.4"), Destination: netip.MustParseAddr("10.0.0.5"), Protocol: 6, SourcePort: 49152, Port: 443, Others: []string{"vpc-2"}}
+	asked := probe.Packet{VPC: "vpc-1", ENI: "eni-1", Source: netip.MustParseAddr("10.0.0.4"), Destination: netip.MustParseAddr("10.0.0.5"), Protocol: 6, SourcePort: 49152, Port: 443, Others: []string{"vpc-2"}}
 	if !reflect.DeepEqual(net.asked, asked) {
 		t.Errorf("the kernel was asked for %+v", net.asked)
 	}
@@ -65,7 +65,7 @@ func TestProbeCommand(t *testing.T) {
 		"a protocol of no use":    func(p *agentpb.Probe) { p.Protocol = 47 },
 		"a port that is none":     func(p *agentpb.Probe) { p.Port = 65536 },
 	} {
-		net.asked = kernel.Probe{}
+		net.asked = probe.Packet{}
 		p := good()
 		spoil(p)
 		if r := ask(p); r.Error == "" || net.asked.VPC != "" {
@@ -84,13 +84,13 @@ func TestProbeCommand(t *testing.T) {
 
 // looked is a watch of a host that notes how it ended.
 type looked struct {
-	of     kernel.Watch
-	did    kernel.WatchResult
+	of     probe.Watch
+	did    probe.WatchResult
 	port   int
 	closed atomic.Bool
 }
 
-func (l *looked) End(_ context.Context, port int) (kernel.WatchResult, error) {
+func (l *looked) End(_ context.Context, port int) (probe.WatchResult, error) {
 	l.port = port
 	l.closed.Store(true)
 	return l.did, nil
@@ -101,12 +101,12 @@ func (l *looked) Close() { l.closed.Store(true) }
 // looker is a host's network whose watches see what they are told to.
 type looker struct {
 	*simNetwork
-	did  kernel.WatchResult
+	did  probe.WatchResult
 	made []*looked
 	err  error
 }
 
-func (l *looker) watch(_ context.Context, of kernel.Watch) (watching, error) {
+func (l *looker) watch(_ context.Context, of probe.Watch) (watching, error) {
 	if l.err != nil {
 		return nil, l.err
 	}
@@ -131,15 +131,15 @@ func TestWatchCommands(t *testing.T) {
 			a.command(session, nil, &agentpb.Command{Id: 4, Kind: &agentpb.Command_EndWatch{EndWatch: &agentpb.EndWatch{Name: name, SourcePort: 49153}}})
 			return <-a.replies
 		}
-		net.did = kernel.WatchResult{
+		net.did = probe.WatchResult{
 			Arrived: "vx-1", Passed: true, Delivered: true, Translated: netip.MustParseAddrPort("10.0.0.9:1024"), Left: "gw",
-			Seen:  []kernel.Sighting{{Link: "vx-1", Source: netip.MustParseAddrPort("10.0.0.4:49153"), Destination: netip.MustParseAddrPort("10.0.0.5:443")}, {Link: "micat1", Out: true}},
-			Moved: []kernel.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A ingress -j DROP"}},
+			Seen:  []probe.Sighting{{Link: "vx-1", Source: netip.MustParseAddrPort("10.0.0.4:49153"), Destination: netip.MustParseAddrPort("10.0.0.5:443")}, {Link: "micat1", Out: true}},
+			Moved: []probe.Counter{{VPC: "vpc-1", Table: "filter", Rule: "-A ingress -j DROP"}},
 		}
 		if r := begin("one"); r.Error != "" {
 			t.Fatalf("begin: %v", r)
 		}
-		of := kernel.Watch{VPC: "vpc-1", ENI: "eni-1", Sources: []netip.Addr{netip.MustParseAddr("10.0.0.4")}, Destinations: []netip.Addr{netip.MustParseAddr("198.18.0.5"), netip.MustParseAddr("10.0.0.5")}, Protocol: 6, Port: 443}
+		of := probe.Watch{VPC: "vpc-1", ENI: "eni-1", Sources: []netip.Addr{netip.MustParseAddr("10.0.0.4")}, Destinations: []netip.Addr{netip.MustParseAddr("198.18.0.5"), netip.MustParseAddr("10.0.0.5")}, Protocol: 6, Port: 443}
 		if !reflect.DeepEqual(net.made[0].of, of) {
 			t.Errorf("the kernel was asked to watch for %+v", net.made[0].of)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -81,14 +82,14 @@ func (n *simNetwork) objects(context.Context, *agentpb.Boot) ([]kernel.Object, e
 	return nil, nil
 }
 
-func (n *simNetwork) probe(context.Context, kernel.Probe) (kernel.ProbeResult, error) {
-	return kernel.ProbeResult{}, errors.New("this host's guests are simulated: it has no network to send a probe in")
+func (n *simNetwork) probe(context.Context, probe.Packet) (probe.Result, error) {
+	return probe.Result{}, errors.New("this host's guests are simulated: it has no network to send a probe in")
 }
 
 func (n *simNetwork) dialFrom(context.Context, string, netip.AddrPort) (net.Conn, error) {
 	return nil, errors.New("this host's guests are simulated: nothing can connect to them")
 }
 
-func (n *simNetwork) watch(context.Context, kernel.Watch) (watching, error) {
+func (n *simNetwork) watch(context.Context, probe.Watch) (watching, error) {
 	return nil, errors.New("this host's guests are simulated: it has no network to watch")
 }

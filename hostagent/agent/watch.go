@@ -10,13 +10,13 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // watching is a probe that is looked out for.
 type watching interface {
-	End(ctx context.Context, sourcePort int) (kernel.WatchResult, error)
+	End(ctx context.Context, sourcePort int) (probe.WatchResult, error)
 	Close()
 }
 
@@ -117,8 +117,8 @@ func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error)
 }
 
 // watchOf reads a command.
-func watchOf(in *agentpb.Watch) (w kernel.Watch, err error) {
-	w = kernel.Watch{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), Port: int(in.Port)}
+func watchOf(in *agentpb.Watch) (w probe.Watch, err error) {
+	w = probe.Watch{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), Port: int(in.Port)}
 	if len(in.Destinations) == 0 || max(len(in.Destinations), len(in.Sources)) > mostAddresses {
 		return w, fmt.Errorf("a watch is for 1 to %d destinations and for up to %d sources, not %d and %d", mostAddresses, mostAddresses, len(in.Destinations), len(in.Sources))
 	}
@@ -137,7 +137,7 @@ func watchOf(in *agentpb.Watch) (w kernel.Watch, err error) {
 	return w, errors.Join(probeProtocol(in.Protocol), probePort(in.Port))
 }
 
-func watchResult(r kernel.WatchResult) *agentpb.WatchResult {
+func watchResult(r probe.WatchResult) *agentpb.WatchResult {
 	out := &agentpb.WatchResult{
 		Arrived: r.Arrived, Passed: r.Passed, Delivered: r.Delivered, Translated: end(r.Translated), Left: r.Left, Moved: counters(r.Moved),
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 )
 
 // maxRecords bounds the records of one interface and interval. What is more is left out,
@@ -65,7 +65,7 @@ type flowKey struct {
 	a, b     netip.AddrPort
 }
 
-type counts struct{ ab, ba kernel.Count }
+type counts struct{ ab, ba conntrack.Count }
 
 // NewRecorder returns a Recorder that logs nothing yet.
 func NewRecorder() *Recorder {
@@ -97,7 +97,7 @@ func (r *Recorder) Set(logs []Log, now time.Time) {
 }
 
 // Look takes all connections that are tracked now.
-func (r *Recorder) Look(flows []kernel.Flow, now time.Time) {
+func (r *Recorder) Look(flows []conntrack.Flow, now time.Time) {
 	seen := map[flowKey]counts{}
 	for _, f := range flows {
 		k := flowKey{f.ID, f.Protocol, f.A, f.B}
@@ -110,7 +110,7 @@ func (r *Recorder) Look(flows []kernel.Flow, now time.Time) {
 }
 
 // Ended takes a connection's last counters.
-func (r *Recorder) Ended(f kernel.Flow, now time.Time) {
+func (r *Recorder) Ended(f conntrack.Flow, now time.Time) {
 	k := flowKey{f.ID, f.Protocol, f.A, f.B}
 	if !r.first {
 		r.grew(f, r.last[k], now)
@@ -118,22 +118,22 @@ func (r *Recorder) Ended(f kernel.Flow, now time.Time) {
 	delete(r.last, k)
 }
 
-func (r *Recorder) grew(f kernel.Flow, before counts, now time.Time) {
+func (r *Recorder) grew(f conntrack.Flow, before counts, now time.Time) {
 	r.add(key{Src: f.A, Dst: f.B, Protocol: f.Protocol, Action: Accept}, less(f.AB, before.ab), 0, now)
 	r.add(key{Src: f.B, Dst: f.A, Protocol: f.Protocol, Action: Accept}, less(f.BA, before.ba), 0, now)
 }
 
 // less is what a counter grew by; one that is smaller than before began again.
-func less(now, before kernel.Count) kernel.Count {
+func less(now, before conntrack.Count) conntrack.Count {
 	if now.Packets < before.Packets || now.Bytes < before.Bytes {
 		return now
 	}
-	return kernel.Count{Packets: now.Packets - before.Packets, Bytes: now.Bytes - before.Bytes}
+	return conntrack.Count{Packets: now.Packets - before.Packets, Bytes: now.Bytes - before.Bytes}
 }
 
 // Rejected takes a packet that no rule let pass.
-func (r *Recorder) Rejected(p kernel.Reject, now time.Time) {
-	r.add(key{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, kernel.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
+func (r *Recorder) Rejected(p conntrack.Reject, now time.Time) {
+	r.add(key{Src: p.Src, Dst: p.Dst, Protocol: p.Protocol, Action: Reject}, conntrack.Count{Packets: 1, Bytes: uint64(p.Bytes)}, p.TCPFlags, now)
 }
 
 // Lost notes that something was not told: no interval that is open now is complete.
@@ -144,7 +144,7 @@ func (r *Recorder) Lost() {
 }
 
 // add adds to the records of both ends.
-func (r *Recorder) add(k key, c kernel.Count, flags uint8, now time.Time) {
+func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 	if c.Packets == 0 {
 		return
 	}
@@ -162,7 +162,7 @@ func (r *Recorder) add(k key, c kernel.Count, flags uint8, now time.Time) {
 	}
 }
 
-func (w *window) add(k key, c kernel.Count, flags uint8, now time.Time) {
+func (w *window) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 	s := w.records[k]
 	if s == nil {
 		if len(w.records) >= maxRecords {

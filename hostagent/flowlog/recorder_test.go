@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 )
 
 var t0 = time.Unix(1_700_000_000, 0)
@@ -27,13 +27,13 @@ func nic(id string, addrs ...string) Interface {
 	return i
 }
 
-func flow(id uint32, a, b string, ab, ba uint64) kernel.Flow {
-	return kernel.Flow{ID: id, Protocol: 6, A: netip.MustParseAddrPort(a), B: netip.MustParseAddrPort(b),
-		AB: kernel.Count{Packets: ab / 100, Bytes: ab}, BA: kernel.Count{Packets: ba / 100, Bytes: ba}}
+func flow(id uint32, a, b string, ab, ba uint64) conntrack.Flow {
+	return conntrack.Flow{ID: id, Protocol: 6, A: netip.MustParseAddrPort(a), B: netip.MustParseAddrPort(b),
+		AB: conntrack.Count{Packets: ab / 100, Bytes: ab}, BA: conntrack.Count{Packets: ba / 100, Bytes: ba}}
 }
 
-func reject(src, dst string) kernel.Reject {
-	return kernel.Reject{Protocol: 6, Src: netip.MustParseAddrPort(src), Dst: netip.MustParseAddrPort(dst), Bytes: 60, TCPFlags: 2}
+func reject(src, dst string) conntrack.Reject {
+	return conntrack.Reject{Protocol: 6, Src: netip.MustParseAddrPort(src), Dst: netip.MustParseAddrPort(dst), Bytes: 60, TCPFlags: 2}
 }
 
 func written(files []File) string {
@@ -58,13 +58,13 @@ func want(t *testing.T, files []File, lines ...string) {
 func TestAcceptedIsWhatGrew(t *testing.T) {
 	r := NewRecorder()
 	r.Set([]Log{{ID: "fl-1", Folder: "a", Traffic: "ALL", Interval: time.Minute, Interfaces: []Interface{nic("eni-1", "10.0.0.5"), nic("eni-2", "10.0.0.6")}}}, in(0))
-	r.Look([]kernel.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5000, 9000)}, in(0))
-	r.Look([]kernel.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.0.2.1:443", 100, 200)}, in(10))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5000, 9000)}, in(0))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.0.2.1:443", 100, 200)}, in(10))
 	r.Ended(flow(2, "10.0.0.5:1001", "192.0.2.1:443", 400, 200), in(12))
 	if files := r.Roll(in(59), false); len(files) > 0 {
 		t.Errorf("before the interval's end: %v", files)
 	}
-	r.Look([]kernel.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(60))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(60))
 	want(t, r.Roll(in(60), false),
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 192.0.2.1 1001 443 6 4 400 1700000010 1700000012 ACCEPT OK",
@@ -72,12 +72,12 @@ func TestAcceptedIsWhatGrew(t *testing.T) {
 		"a/eni-1: 2 123456789012 eni-1 192.0.2.1 10.0.0.5 443 1001 6 2 200 1700000010 1700000010 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.6 10.0.0.5 80 1000 6 1 100 1700000060 1700000060 ACCEPT OK")
-	r.Look([]kernel.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(120))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(120))
 	want(t, r.Roll(in(120), false),
 		"a/eni-1: 2 123456789012 eni-1 - - - - - - - 1700000060 1700000120 - NODATA",
 		"a/eni-2: 2 123456789012 eni-2 - - - - - - - 1700000060 1700000120 - NODATA")
 	// Another connection with the same ends is not the continuation of the first.
-	r.Look([]kernel.Flow{flow(9, "10.0.0.5:1000", "10.0.0.6:80", 700, 0)}, in(130))
+	r.Look([]conntrack.Flow{flow(9, "10.0.0.5:1000", "10.0.0.6:80", 700, 0)}, in(130))
 	if got := written(r.Roll(in(180), false)); !strings.Contains(got, "80 6 7 700 ") {
 		t.Errorf("a new connection: %s", got)
 	}
@@ -94,7 +94,7 @@ func TestLogsDiffer(t *testing.T) {
 	r := NewRecorder()
 	r.Set(logs, in(0))
 	r.Look(nil, in(0))
-	r.Look([]kernel.Flow{flow(1, "10.0.0.50:1000", "192.0.2.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.50:1000", "192.0.2.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
 	for range 3 {
 		r.Rejected(reject("203.0.113.7:40000", "10.0.0.50:22"), in(30))
 	}

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -183,7 +184,7 @@ func (n *network) connect(ctx context.Context) error {
 	v := n.host.VPCs[0]
 	from, to := netip.AddrPortFrom(v.Interfaces[7].PrivateIP, 40000), netip.AddrPortFrom(v.Interfaces[8].PrivateIP, 80)
 	const established, assured = 3, 6
-	return n.k.Carry(ctx, v.ID, []netip.Addr{from.Addr()}, []kernel.Carried{{
+	return n.k.Carry(ctx, v.ID, []netip.Addr{from.Addr()}, []conntrack.Carried{{
 		Protocol: unix.IPPROTO_TCP, From: from, To: to, ReplyFrom: to, ReplyTo: from, State: established, Status: assured, Seconds: 600,
 	}})
 }

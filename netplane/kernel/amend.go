@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"net/netip"
-	"os"
 	"reflect"
 	"slices"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -30,7 +30,7 @@ func (k *Kernel) Amend(ctx context.Context, was, is plan.Desired) error {
 		return ErrWhole
 	}
 	var err error
-	if k.host, err = os.Open(threadNS); err != nil {
+	if k.host, err = netns.Current(); err != nil {
 		return err
 	}
 	defer k.host.Close()
@@ -78,7 +78,7 @@ func (k *Kernel) amendable(was, is plan.Desired) bool {
 
 // amendPart makes a VPC's part of a change, and notes whose connections it may have ended.
 func (k *Kernel) amendPart(ctx context.Context, was, n plan.Namespace) error {
-	return inNamespace(n.Name, func() error {
+	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
 		switch {
 		case err != nil:

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -31,7 +31,7 @@ func (k *Kernel) begin(d plan.Desired) (done func(), err error) {
 		return nil, fmt.Errorf("the plan's prefix is %q, ours is %q", d.Prefix, k.cfg.Prefix)
 	}
 	k.steps = nil
-	if k.host, err = os.Open(threadNS); err != nil {
+	if k.host, err = netns.Current(); err != nil {
 		return nil, err
 	}
 	k.settled = false // until all is done
@@ -73,10 +73,10 @@ func (k *Kernel) AppliedVPC(vpcID string) bool {
 
 // applyNamespace has filters in force before any device that they guard comes up.
 func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Namespace) error {
-	existed := namespaceExists(n.Name)
+	existed := netns.Exists(n.Name)
 	if !existed {
 		delete(k.tables, n.Name)
-		if err := k.do("create namespace "+n.Name, func() error { return createNamespace(n.Name) }); err != nil {
+		if err := k.do("create namespace "+n.Name, func() error { return netns.Create(n.Name) }); err != nil {
 			return err
 		}
 	}
@@ -84,7 +84,7 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	delete(k.applied, n.VPCID) // until it is in force again
 	var staleSets func() error
 	var revoked bool
-	err := inNamespace(n.Name, func() error {
+	err := netns.In(n.Name, func() error {
 		if err := k.applySysctls(n.Sysctls, n.Name); err != nil {
 			return err
 		}
@@ -103,7 +103,7 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	if err := k.applyVeth(d.Host, n); err != nil {
 		return err
 	}
-	return inNamespace(n.Name, func() error {
+	return netns.In(n.Name, func() error {
 		if err := k.applyLinks(n); err != nil {
 			return err
 		}
@@ -140,13 +140,13 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		return nil
 	}
 	delete(k.nats, b.ENI) // until it is in force again
-	if !namespaceExists(b.Name) {
+	if !netns.Exists(b.Name) {
 		delete(k.tables, b.Name)
-		if err := k.do("create namespace "+b.Name, func() error { return createNamespace(b.Name) }); err != nil {
+		if err := k.do("create namespace "+b.Name, func() error { return netns.Create(b.Name) }); err != nil {
 			return err
 		}
 	}
-	err := inNamespace(b.Name, func() error {
+	err := netns.In(b.Name, func() error {
 		if err := k.applySysctls(b.Sysctls, b.Name); err != nil {
 			return err
 		}
@@ -173,8 +173,8 @@ func (k *Kernel) NATState(vpcID, eniID string) (works, gone bool) {
 	if planned {
 		return current && k.nats[eniID], false
 	}
-	vpcGone := !namespaceExists(plan.NamespaceName(k.cfg.Prefix, vpcID))
-	return false, k.settled && (current || vpcGone) && !namespaceExists(plan.NATName(k.cfg.Prefix, eniID))
+	vpcGone := !netns.Exists(plan.NamespaceName(k.cfg.Prefix, vpcID))
+	return false, k.settled && (current || vpcGone) && !netns.Exists(plan.NATName(k.cfg.Prefix, eniID))
 }
 
 // removeOrphans removes what bears our name and is not wanted.
@@ -205,11 +205,11 @@ func (k *Kernel) removeNamespace(name string) error {
 	}
 	delete(k.tables, name)
 	return k.do("delete namespace "+name, func() error {
-		if namespaceExists(name) {
-			if err := inNamespace(name, deleteOwnLinks); err != nil {
+		if netns.Exists(name) {
+			if err := netns.In(name, deleteOwnLinks); err != nil {
 				return err
 			}
 		}
-		return deleteNamespace(name)
+		return netns.Delete(name)
 	})
 }

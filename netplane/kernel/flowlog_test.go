@@ -12,28 +12,28 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/testkit"
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // seen gathers what a watch is told.
 type seen struct {
 	mu       sync.Mutex
-	ended    []kernel.Flow
-	rejected []kernel.Reject
+	ended    []conntrack.Flow
+	rejected []conntrack.Reject
 	lost     int
 }
 
-func (s *seen) watch() kernel.FlowWatch {
+func (s *seen) watch() conntrack.FlowWatch {
 	lock := func(fn func()) { s.mu.Lock(); defer s.mu.Unlock(); fn() }
-	return kernel.FlowWatch{
-		Ended:    func(f kernel.Flow) { lock(func() { s.ended = append(s.ended, f) }) },
-		Rejected: func(r kernel.Reject) { lock(func() { s.rejected = append(s.rejected, r) }) },
+	return conntrack.FlowWatch{
+		Ended:    func(f conntrack.Flow) { lock(func() { s.ended = append(s.ended, f) }) },
+		Rejected: func(r conntrack.Reject) { lock(func() { s.rejected = append(s.rejected, r) }) },
 		Lost:     func() { lock(func() { s.lost++ }) },
 	}
 }
 
-func (s *seen) count(match func(kernel.Reject) bool) (n int) {
+func (s *seen) count(match func(conntrack.Reject) bool) (n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range s.rejected {
@@ -87,11 +87,11 @@ func TestFlowsAreSeen(t *testing.T) {
 		_, err = io.ReadFull(c, make([]byte, 1000))
 		must(t, err)
 	}
-	flow := func() kernel.Flow {
+	flow := func() conntrack.Flow {
 		t.Helper()
 		all, err := w.k.FlowTable(v.ID)
 		must(t, err)
-		i := slices.IndexFunc(all, func(f kernel.Flow) bool { return f.B == netip.AddrPortFrom(b.iface.PrivateIP, 7) })
+		i := slices.IndexFunc(all, func(f conntrack.Flow) bool { return f.B == netip.AddrPortFrom(b.iface.PrivateIP, 7) })
 		if i < 0 {
 			t.Fatalf("the connection is not among %v", all)
 		}
@@ -124,16 +124,16 @@ func TestFlowsAreSeen(t *testing.T) {
 		}
 	})
 	testkit.Wait(t, 10*time.Second, "40 rejected datagrams", func() bool {
-		return s.count(func(r kernel.Reject) bool {
+		return s.count(func(r conntrack.Reject) bool {
 			return r.Protocol == plan.ProtocolUDP && r.Src.Addr() == a.iface.PrivateIP && r.Dst == netip.AddrPortFrom(b.iface.PrivateIP, 53) && r.Bytes == 100
 		}) == 40
 	})
 	testkit.Wait(t, 10*time.Second, "a rejected SYN", func() bool {
-		return s.count(func(r kernel.Reject) bool {
+		return s.count(func(r conntrack.Reject) bool {
 			return r.Protocol == plan.ProtocolTCP && r.Dst == netip.AddrPortFrom(b.iface.PrivateIP, 8) && r.TCPFlags == 2
 		}) > 0
 	})
-	if n := s.count(func(r kernel.Reject) bool { return r.Dst.Port() == 7 }); n > 0 {
+	if n := s.count(func(r conntrack.Reject) bool { return r.Dst.Port() == 7 }); n > 0 {
 		t.Errorf("%d packets of the accepted connection were taken for rejected", n)
 	}
 
@@ -143,7 +143,7 @@ func TestFlowsAreSeen(t *testing.T) {
 	testkit.Wait(t, 10*time.Second, "the connection's end", func() bool {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		return slices.ContainsFunc(s.ended, func(f kernel.Flow) bool { return f.ID == first.ID && f.A == local && f.AB.Bytes > first.AB.Bytes })
+		return slices.ContainsFunc(s.ended, func(f conntrack.Flow) bool { return f.ID == first.ID && f.A == local && f.AB.Bytes > first.AB.Bytes })
 	})
 	c.Close()
 

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -166,7 +167,7 @@ func servingOwner(prefix string) (Owner, bool, error) {
 	}
 	for _, name := range names {
 		inode := ""
-		err := inNamespace(name, func() error {
+		err := netns.In(name, func() error {
 			for line := range lines("/proc/thread-self/net/tcp") { // sl local remote st queues timer retransmits uid timeout inode
 				if f := strings.Fields(line); len(f) > 9 && strings.Join(f[1:4], " ") == metadataListener {
 					inode = f[9]

@@ -1,6 +1,7 @@
 // Package kernel makes the kernel's network what a plan wants: it looks, compares, and
-// does only what is missing. It is the only package that speaks netlink, ipset,
-// iptables and ebtables.
+// does only what is missing. With the packages below it, it is the only code that speaks
+// netlink, ipset, iptables and ebtables: netns has namespaces, conntrack the tracked
+// connections, and probe sends test packets.
 //
 // Links, addresses, routes, neighbours, set members and tracked connections go over
 // netlink; the content of chains goes through iptables-restore, a transaction a table, but

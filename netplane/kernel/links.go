@@ -12,18 +12,9 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 	"github.com/micacloud/mica/netplane/plan"
 )
-
-// retry repeats a dump that the kernel says was interrupted by a change.
-func retry[T any](dump func() (T, error)) (T, error) {
-	for range 10 {
-		if v, err := dump(); !errors.Is(err, netlink.ErrDumpInterrupted) {
-			return v, err
-		}
-	}
-	return dump()
-}
 
 // ownLinks are the devices in a VPC's namespace that Mica makes there. Others (a
 // kernel may put tunl0 and the like into every namespace) are left alone.
@@ -33,7 +24,7 @@ var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|up|dn)-[0-9a-f]{11}|[a-z
 var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
 
 func deleteOwnLinks() error {
-	links, err := retry(netlink.LinkList)
+	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return err
 	}
@@ -50,7 +41,7 @@ func deleteOwnLinks() error {
 // applyLinks makes devices, addresses, routes, neighbours and ports of the calling
 // thread's namespace, which is n.
 func (k *Kernel) applyLinks(n plan.Namespace) error {
-	links, err := retry(netlink.LinkList)
+	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return err
 	}
@@ -207,7 +198,7 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 
 func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	name := link.Attrs().Name
-	addrs, err := retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_V4) })
+	addrs, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_V4) })
 	if err != nil {
 		return err
 	}
@@ -245,7 +236,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 // did not make by itself.
 func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace string) error {
 	filter := &netlink.Route{LinkIndex: link.Attrs().Index, Table: unix.RT_TABLE_MAIN}
-	routes, err := retry(func() ([]netlink.Route, error) {
+	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_OIF|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
@@ -298,7 +289,7 @@ func routeOf(r netlink.Route, link string) plan.Route {
 // applyNeighbours makes the permanent entries of link those of want that name it.
 func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, namespace string) error {
 	a := link.Attrs()
-	list, err := retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_V4) })
+	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_V4) })
 	if err != nil {
 		return err
 	}

@@ -2,11 +2,11 @@ package kernel
 
 import (
 	"errors"
-	"os"
 	"slices"
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -28,7 +28,7 @@ func (k *Kernel) applyPeers(d plan.Desired) error {
 // joined tells whether both ends are there and belong together.
 func (k *Kernel) joined(p plan.PeerLink) bool {
 	var index int
-	err := inNamespace(p.Ends[0].Namespace, func() error {
+	err := netns.In(p.Ends[0].Namespace, func() error {
 		link, err := netlink.LinkByName(p.Name)
 		if err == nil {
 			index = link.Attrs().Index
@@ -41,7 +41,7 @@ func (k *Kernel) joined(p plan.PeerLink) bool {
 // join makes the pair again, and then what of its namespaces hangs on it.
 func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 	for _, e := range p.Ends {
-		err := inNamespace(e.Namespace, func() error {
+		err := netns.In(e.Namespace, func() error {
 			link, err := netlink.LinkByName(p.Name)
 			if err != nil {
 				return nil
@@ -52,12 +52,12 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 			return err
 		}
 	}
-	other, err := os.Open(netnsDir + "/" + p.Ends[1].Namespace)
+	other, err := netns.Open(p.Ends[1].Namespace)
 	if err != nil {
 		return err
 	}
 	defer other.Close()
-	err = inNamespace(p.Ends[0].Namespace, func() error {
+	err = netns.In(p.Ends[0].Namespace, func() error {
 		return k.do("create link "+p.Name+" between "+p.Ends[0].Namespace+" and "+p.Ends[1].Namespace, func() error {
 			return netlink.LinkAdd(&netlink.Veth{
 				LinkAttrs: netlink.LinkAttrs{Name: p.Name, HardwareAddr: p.Ends[0].MAC, MTU: p.MTU, TxQLen: -1},
@@ -69,7 +69,7 @@ func (k *Kernel) join(p plan.PeerLink, a, b plan.Namespace) error {
 		return err
 	}
 	for _, n := range []plan.Namespace{a, b} {
-		if err := inNamespace(n.Name, func() error { return k.applyLinks(n) }); err != nil {
+		if err := netns.In(n.Name, func() error { return k.applyLinks(n) }); err != nil {
 			return err
 		}
 	}
@@ -87,11 +87,11 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 		if err := k.joinNAT(b); err != nil {
 			return err
 		}
-		if err := inNamespace(b.VPC, func() error { return k.applyLinks(vpc) }); err != nil {
+		if err := netns.In(b.VPC, func() error { return k.applyLinks(vpc) }); err != nil {
 			return err
 		}
 	}
-	return inNamespace(b.Name, func() error {
+	return netns.In(b.Name, func() error {
 		link, err := netlink.LinkByName(b.Link.Name)
 		if err != nil {
 			return err
@@ -112,7 +112,7 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 
 func natJoined(b plan.NATBox) bool {
 	var index int
-	err := inNamespace(b.VPC, func() error {
+	err := netns.In(b.VPC, func() error {
 		link, err := netlink.LinkByName(b.Port)
 		if err == nil {
 			index = link.Attrs().Index
@@ -123,12 +123,12 @@ func natJoined(b plan.NATBox) bool {
 }
 
 func (k *Kernel) joinNAT(b plan.NATBox) error {
-	box, err := os.Open(netnsDir + "/" + b.Name)
+	box, err := netns.Open(b.Name)
 	if err != nil {
 		return err
 	}
 	defer box.Close()
-	return inNamespace(b.VPC, func() error {
+	return netns.In(b.VPC, func() error {
 		if link, err := netlink.LinkByName(b.Port); err == nil {
 			if err := k.do("delete link "+b.Port+in(b.VPC), func() error { return netlink.LinkDel(link) }); err != nil {
 				return err

@@ -10,30 +10,25 @@ import (
 	"regexp"
 	"slices"
 	"sync"
-	"syscall"
 
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netlink/nl"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// portFlag is one setting of a bridge's port.
-type portFlag struct {
-	attr int
-	on   byte
-}
-
 // portFlags of a tap in a bridge, which plan's DESIGN.md gives the reasons for.
-var portFlags = []portFlag{
-	{nl.IFLA_BRPORT_LOCKED, 1},        // only MACs of static entries may send
-	{nl.IFLA_BRPORT_LEARNING, 0},      // and nothing makes such an entry but us
-	{nl.IFLA_BRPORT_UNICAST_FLOOD, 0}, // every MAC is known: nothing to flood
-	{nl.IFLA_BRPORT_MCAST_FLOOD, 0},
-	{nl.IFLA_BRPORT_BCAST_FLOOD, 0},
-	{nl.IFLA_BRPORT_PROXYARP_WIFI, 1}, // the bridge answers ARP for this guest
-	{nl.IFLA_BRPORT_GUARD, 1},         // no BPDUs
+var portFlags = []nlmsg.PortFlag{
+	{Attr: nl.IFLA_BRPORT_LOCKED, On: 1},        // only MACs of static entries may send
+	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},      // and nothing makes such an entry but us
+	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0}, // every MAC is known: nothing to flood
+	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP for this guest
+	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},         // no BPDUs
 }
 
 // portState is what bridges of the calling thread's namespace know of their ports.
@@ -47,14 +42,14 @@ type portState struct {
 
 func observePorts() (portState, error) {
 	s := portState{map[int]map[int]byte{}, map[int][]netlink.Neigh{}, nil, map[int][]netlink.Qdisc{}}
-	qdiscs, err := retry(func() ([]netlink.Qdisc, error) { return netlink.QdiscList(nil) })
+	qdiscs, err := nlmsg.Retry(func() ([]netlink.Qdisc, error) { return netlink.QdiscList(nil) })
 	if err != nil {
 		return s, err
 	}
 	for _, q := range qdiscs {
 		s.qdiscs[q.Attrs().LinkIndex] = append(s.qdiscs[q.Attrs().LinkIndex], q)
 	}
-	msgs, err := retry(func() ([][]byte, error) {
+	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_DUMP)
 		req.AddData(nl.NewIfInfomsg(unix.AF_BRIDGE))
 		return req.Execute(unix.NETLINK_ROUTE, 0)
@@ -93,9 +88,9 @@ func observePorts() (portState, error) {
 	return s, err
 }
 
-func (s portState) has(index int, flags []portFlag) bool {
+func (s portState) has(index int, flags []nlmsg.PortFlag) bool {
 	for _, f := range flags {
-		if v, ok := s.flags[index][f.attr]; !ok || v != f.on {
+		if v, ok := s.flags[index][f.Attr]; !ok || v != f.On {
 			return false
 		}
 	}
@@ -145,7 +140,7 @@ var ErrUnlocked = errors.New("the kernel cannot lock ports of bridges (Linux 5.1
 func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace string) error {
 	flags := portFlags
 	if p.Ruled {
-		flags = slices.DeleteFunc(slices.Clone(flags), func(f portFlag) bool { return f.attr == nl.IFLA_BRPORT_LOCKED })
+		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
 	if state.has(index, flags) {
 		return nil
@@ -159,13 +154,13 @@ func (k *Kernel) guardTap(index int, p plan.Port, state portState, namespace str
 			return err
 		}
 		for _, f := range flags {
-			if v, ok := now[f.attr]; ok && v == f.on {
+			if v, ok := now[f.Attr]; ok && v == f.On {
 				continue
 			}
-			if f.attr == nl.IFLA_BRPORT_LOCKED {
+			if f.Attr == nl.IFLA_BRPORT_LOCKED {
 				return ErrUnlocked
 			}
-			return fmt.Errorf("the kernel did not take flag %d of a bridge's port", f.attr)
+			return fmt.Errorf("the kernel did not take flag %d of a bridge's port", f.Attr)
 		}
 		return nil
 	})
@@ -183,22 +178,13 @@ func flagsOf(index int) (map[int]byte, error) {
 	}
 	out := map[int]byte{}
 	for _, m := range msgs {
-		attrs, err := nl.ParseRouteAttr(m[nl.DeserializeIfInfomsg(m).Len():])
-		if err != nil {
-			return nil, err
+		flags := nlmsg.Find(m[nl.DeserializeIfInfomsg(m).Len():], unix.IFLA_LINKINFO, nl.IFLA_INFO_SLAVE_DATA)
+		if flags == nil {
+			return nil, errors.New("the device is in no bridge")
 		}
-		for _, path := range []int{unix.IFLA_LINKINFO, nl.IFLA_INFO_SLAVE_DATA} {
-			i := slices.IndexFunc(attrs, func(a syscall.NetlinkRouteAttr) bool { return attrType(a) == path })
-			if i < 0 {
-				return nil, errors.New("the device is in no bridge")
-			}
-			if attrs, err = nl.ParseRouteAttr(attrs[i].Value); err != nil {
-				return nil, err
-			}
-		}
-		for _, a := range attrs {
-			if len(a.Value) > 0 {
-				out[attrType(a)] = a.Value[0]
+		for attr, value := range nlmsg.Attributes(flags) {
+			if len(value) > 0 {
+				out[attr] = value[0]
 			}
 		}
 	}
@@ -208,7 +194,7 @@ func flagsOf(index int) (map[int]byte, error) {
 // LocksPorts says whether this kernel's bridges can hold a port to its MAC, by trying it in a
 // namespace of its own. Linux can since 5.18.
 var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
-	err = onThread(func() error {
+	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err
 		}
@@ -224,7 +210,7 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 		if err := netlink.LinkSetMaster(link, bridge); err != nil {
 			return err
 		}
-		if err := guardPort(link.Attrs().Index, []portFlag{{nl.IFLA_BRPORT_LOCKED, 1}}); err != nil {
+		if err := nlmsg.SetPortFlags(link.Attrs().Index, []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LOCKED, On: 1}}); err != nil {
 			return err
 		}
 		flags, err := flagsOf(link.Attrs().Index)
@@ -234,27 +220,12 @@ var LocksPorts = sync.OnceValues(func() (locks bool, err error) {
 	return locks, err
 })
 
-// setFlags is guardPort, by an old kernel in tests.
-func (k *Kernel) setFlags(index int, flags []portFlag) error {
+// setFlags is nlmsg.SetPortFlags, by an old kernel in tests.
+func (k *Kernel) setFlags(index int, flags []nlmsg.PortFlag) error {
 	if k.old {
-		flags = slices.DeleteFunc(slices.Clone(flags), func(f portFlag) bool { return f.attr == nl.IFLA_BRPORT_LOCKED })
+		flags = slices.DeleteFunc(slices.Clone(flags), func(f nlmsg.PortFlag) bool { return f.Attr == nl.IFLA_BRPORT_LOCKED })
 	}
-	return guardPort(index, flags)
-}
-
-// guardPort sets all flags in one message.
-func guardPort(index int, flags []portFlag) error {
-	req := nl.NewNetlinkRequest(unix.RTM_SETLINK, unix.NLM_F_ACK)
-	msg := nl.NewIfInfomsg(unix.AF_BRIDGE)
-	msg.Index = int32(index)
-	req.AddData(msg)
-	info := nl.NewRtAttr(unix.IFLA_PROTINFO|unix.NLA_F_NESTED, nil)
-	for _, f := range flags {
-		info.AddRtAttr(f.attr, []byte{f.on})
-	}
-	req.AddData(info)
-	_, err := req.Execute(unix.NETLINK_ROUTE, 0)
-	return err
+	return nlmsg.SetPortFlags(index, flags)
 }
 
 // applyFDB makes the guest's MAC the only one that the port may send from.
@@ -364,8 +335,8 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 	}
 	errs := []error{del("")()}
 	for _, ns := range names {
-		if namespaceExists(ns) {
-			errs = append(errs, inNamespace(ns, del(ns)))
+		if netns.Exists(ns) {
+			errs = append(errs, netns.In(ns, del(ns)))
 		}
 	}
 	return errors.Join(errs...)
@@ -426,7 +397,7 @@ func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 	if err := k.moveLink(name, n.Name); err != nil {
 		return err
 	}
-	return inNamespace(n.Name, func() error {
+	return netns.In(n.Name, func() error {
 		link, err := netlink.LinkByName(name)
 		if err != nil {
 			return fmt.Errorf("tap %s%s: %w", name, in(n.Name), err)
@@ -452,7 +423,7 @@ func (k *Kernel) moveLink(name, namespace string) error {
 	if err != nil {
 		return err
 	}
-	ns, err := os.Open(netnsDir + "/" + namespace)
+	ns, err := netns.Open(namespace)
 	if err != nil {
 		return err
 	}

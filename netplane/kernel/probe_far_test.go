@@ -9,15 +9,15 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // watched sends a probe from a guest, and has it watched on the host of who is to get it.
-func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr, port int) (kernel.ProbeResult, kernel.WatchResult) {
+func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr, port int) (probe.Result, probe.WatchResult) {
 	t := g.w.t
 	t.Helper()
-	w, err := far.k.Watch(t.Context(), kernel.Watch{VPC: vpc, ENI: eni, Sources: []netip.Addr{g.iface.PrivateIP}, Destinations: []netip.Addr{to}, Protocol: protocol, Port: port})
+	w, err := far.k.Watch(t.Context(), probe.Watch{VPC: vpc, ENI: eni, Sources: []netip.Addr{g.iface.PrivateIP}, Destinations: []netip.Addr{to}, Protocol: protocol, Port: port})
 	must(t, err)
 	defer w.Close()
 	did := g.probe(protocol, to.String(), port)
@@ -26,8 +26,8 @@ func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr
 	return did, saw
 }
 
-func movedAt(r kernel.WatchResult, part string) bool {
-	return slices.ContainsFunc(r.Moved, func(c kernel.Counter) bool { return strings.Contains(c.Rule, part) })
+func movedAt(r probe.WatchResult, part string) bool {
+	return slices.ContainsFunc(r.Moved, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
 }
 
 // On another host a probe is seen to come, to be judged and to be delivered, whatever keeps
@@ -92,7 +92,7 @@ func TestProbeWatchedOnAnotherHost(t *testing.T) {
 	if _, saw := a.watched(l.b, vpcID(7), same.ID, plan.ProtocolTCP, same.PrivateIP, 22); !saw.Delivered {
 		t.Errorf("after all was put back: %+v", saw)
 	}
-	if _, err := l.b.k.Watch(t.Context(), kernel.Watch{VPC: vpcID(7), ENI: from.ID, Destinations: []netip.Addr{from.PrivateIP}}); !errors.Is(err, kernel.ErrNotPlanned) {
+	if _, err := l.b.k.Watch(t.Context(), probe.Watch{VPC: vpcID(7), ENI: from.ID, Destinations: []netip.Addr{from.PrivateIP}}); !errors.Is(err, probe.ErrNoInterface) {
 		t.Errorf("what is on another host was watched: %v", err)
 	}
 }
@@ -151,7 +151,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	one, two := add(vpcA, "10.1.1.10"), add(vpcA, "10.1.1.11")
 	public := two.iface.PublicIP
 	for port, open := range map[int]bool{22: true, 81: false} {
-		w, err := far.k.Watch(t.Context(), kernel.Watch{VPC: vpcID(vpcA), ENI: two.iface.ID, Destinations: []netip.Addr{public, two.iface.PrivateIP}, Protocol: plan.ProtocolTCP, Port: port})
+		w, err := far.k.Watch(t.Context(), probe.Watch{VPC: vpcID(vpcA), ENI: two.iface.ID, Destinations: []netip.Addr{public, two.iface.PrivateIP}, Protocol: plan.ProtocolTCP, Port: port})
 		must(t, err)
 		defer w.Close()
 		did := one.probe(plan.ProtocolTCP, public.String(), port)
@@ -174,7 +174,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	}
 	box := plan.NATName(far.host.Prefix, nat.ID)
 	must(t, run("ip", "netns", "exec", box, "iptables", "-I", "FORWARD", "-j", "DROP"))
-	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Moved, kernel.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
+	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Moved, probe.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
 		t.Errorf("with a rule in the NAT gateway: %+v", saw)
 	}
 }

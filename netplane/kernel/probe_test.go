@@ -12,14 +12,14 @@ import (
 	"github.com/vishvananda/netlink"
 
 	"github.com/micacloud/mica/internal/testkit"
-	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // probe sends one from a guest, in its place.
-func (g *guest) probe(protocol int, to string, port int) kernel.ProbeResult {
+func (g *guest) probe(protocol int, to string, port int) probe.Result {
 	g.w.t.Helper()
-	r, err := g.w.k.Probe(g.w.t.Context(), kernel.Probe{
+	r, err := g.w.k.Probe(g.w.t.Context(), probe.Packet{
 		VPC: g.vpc, ENI: g.iface.ID, Source: g.iface.PrivateIP, Destination: addr(to), Protocol: protocol, SourcePort: 49152, Port: port,
 	})
 	must(g.w.t, err)
@@ -49,8 +49,8 @@ func (w *wire) sent(protocol byte, from netip.Addr, port int) (n int) {
 	return n
 }
 
-func moved(r kernel.ProbeResult, part string) bool {
-	return slices.ContainsFunc(r.Moved, func(c kernel.Counter) bool { return strings.Contains(c.Rule, part) })
+func moved(r probe.Result, part string) bool {
+	return slices.ContainsFunc(r.Moved, func(c probe.Counter) bool { return strings.Contains(c.Rule, part) })
 }
 
 // A probe passes where the guest's own packet would, arrives, and leaves nothing behind.
@@ -142,7 +142,7 @@ func TestProbeBesideOthers(t *testing.T) {
 		}))
 	}
 	left()
-	ask := kernel.Probe{VPC: vpcID(1), ENI: eniID(0xa), Source: a.iface.PrivateIP, Destination: b.iface.PrivateIP, Protocol: plan.ProtocolTCP, SourcePort: taken, Port: 80}
+	ask := probe.Packet{VPC: vpcID(1), ENI: eniID(0xa), Source: a.iface.PrivateIP, Destination: b.iface.PrivateIP, Protocol: plan.ProtocolTCP, SourcePort: taken, Port: 80}
 	r, err := w.k.Probe(t.Context(), ask)
 	must(t, err)
 	if r.SourcePort == taken || !r.Answered || !slices.Contains(r.Passed, vpcID(1)) {
@@ -161,7 +161,7 @@ func TestProbeBesideOthers(t *testing.T) {
 		t.Error("a probe was sent from an address that the interface does not have")
 	}
 	ask.ENI = eniID(0xf)
-	if _, err := w.k.Probe(t.Context(), ask); !errors.Is(err, kernel.ErrNotPlanned) {
+	if _, err := w.k.Probe(t.Context(), ask); !errors.Is(err, probe.ErrNoInterface) {
 		t.Errorf("a probe from nobody: %v", err)
 	}
 }
@@ -208,7 +208,7 @@ func TestProbeByPeering(t *testing.T) {
 	}
 	w.host.VPCs = []plan.VPC{vpc(1, 2), vpc(2, 1, tcp(80, everywhere))}
 	w.boot()
-	ask := kernel.Probe{VPC: vpcID(1), ENI: eniID(1), Source: addr("10.1.1.5"), Destination: addr("10.2.1.5"), Protocol: plan.ProtocolTCP, SourcePort: 49152, Port: 80, Others: []string{vpcID(2)}}
+	ask := probe.Packet{VPC: vpcID(1), ENI: eniID(1), Source: addr("10.1.1.5"), Destination: addr("10.2.1.5"), Protocol: plan.ProtocolTCP, SourcePort: 49152, Port: 80, Others: []string{vpcID(2)}}
 	r, err := w.k.Probe(t.Context(), ask)
 	must(t, err)
 	if !slices.Contains(r.Passed, vpcID(1)) || !slices.Contains(r.Passed, vpcID(2)) || !r.Answered {
@@ -217,7 +217,7 @@ func TestProbeByPeering(t *testing.T) {
 	ask.Port = 81
 	r, err = w.k.Probe(t.Context(), ask)
 	must(t, err)
-	dropped := kernel.Counter{VPC: vpcID(2), Table: "filter", Rule: "-A ingress -j DROP"}
+	dropped := probe.Counter{VPC: vpcID(2), Table: "filter", Rule: "-A ingress -j DROP"}
 	if !slices.Equal(r.Passed, []string{vpcID(1)}) || r.Answered || !slices.Contains(r.Moved, dropped) {
 		t.Errorf("not let in: %+v", r)
 	}

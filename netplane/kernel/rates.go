@@ -11,6 +11,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -155,7 +156,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 	if hooked {
 		same := true
 		for _, w := range l.ways {
-			filters, err := retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
+			filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
 			if err != nil {
 				return err
 			}

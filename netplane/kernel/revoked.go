@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -31,7 +31,7 @@ const mostPaused = 1 << 16
 // paused is a connection that was ended because a rule went, and for no other reason.
 type paused struct {
 	at   time.Time
-	what Carried
+	what conntrack.Carried
 	flow plan.Flow
 	ends [2]string // interfaces: their addresses may have gone to others when the rule is back
 }
@@ -71,7 +71,7 @@ func (k *Kernel) endRevoked() error {
 		if !ok {
 			continue // once it is in force all are looked at
 		}
-		err := inNamespace(n.Name, func() error {
+		err := netns.In(n.Name, func() error {
 			count, err := os.ReadFile(sysctlDir + "net/netfilter/nf_conntrack_count")
 			if err == nil && strings.TrimSpace(string(count)) == "0" {
 				delete(k.lapsed, id)
@@ -92,12 +92,12 @@ func (k *Kernel) endRevoked() error {
 // endFlows deletes tracked connections of the calling thread's namespace that the model does
 // not let go on. Their next packet is judged like a first one.
 func (k *Kernel) endFlows(vpcID string) error {
-	list, err := retry(listTracked)
+	list, err := conntrack.List()
 	if err != nil {
 		return err
 	}
 	if of := k.revoked[vpcID]; of != nil && len(k.lapsed[vpcID]) == 0 {
-		list = slices.DeleteFunc(list, func(t tracked) bool { return !of[t.flow.Src] && !of[t.flow.Dst] })
+		list = slices.DeleteFunc(list, func(t conntrack.Entry) bool { return !of[t.Orig.Src.Addr()] && !of[t.Reply.Src.Addr()] })
 	}
 	if len(list) == 0 && len(k.lapsed[vpcID]) == 0 {
 		return nil
@@ -106,22 +106,23 @@ func (k *Kernel) endFlows(vpcID string) error {
 	n := k.applied[vpcID]
 	judge, past, now := plan.Judge(n.VPC), plan.NewPast(n.VPC, k.lapsed[n.VPCID]), time.Now()
 	for _, t := range list {
-		t.flow.Tracked = true
-		v := judge(t.flow)
+		flow := t.Forwarded()
+		flow.Tracked = true
+		v := judge(flow)
 		if v.Allowed {
 			continue
 		}
-		byRule, tracked := past.Allows(t.flow)
+		byRule, tracked := past.Allows(flow)
 		if tracked {
 			continue
 		}
-		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(t.flow), in(n.Name), v.Reason), t.delete)
+		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(flow), in(n.Name), v.Reason), t.Delete)
 		if err != nil {
 			return err
 		}
 		if waiting := k.paused[n.VPCID]; byRule && len(waiting) < mostPaused {
-			if c, err := carriedOf(t.message); err == nil && (c.Protocol == unix.IPPROTO_TCP || c.Protocol == unix.IPPROTO_UDP) && c.whole() {
-				k.paused[n.VPCID] = append(waiting, paused{now, c, t.flow, n.VPC.Ends(t.flow)})
+			if c, ok := t.Carried(); ok {
+				k.paused[n.VPCID] = append(waiting, paused{now, c, flow, n.VPC.Ends(flow)})
 			}
 		}
 	}
@@ -131,6 +132,10 @@ func (k *Kernel) endFlows(vpcID string) error {
 		delete(k.lapsed, n.VPCID)
 	}
 	return nil
+}
+
+func describe(f plan.Flow) string {
+	return fmt.Sprintf("%s -> %s protocol %d port %d", f.Src, f.Dst, f.Protocol, f.DstPort)
 }
 
 // resume has connections go on whose rule is back.
@@ -149,13 +154,7 @@ func (k *Kernel) resume(vpcID string) error {
 		if !judge(p.flow).Allowed {
 			return false
 		}
-		errs = append(errs, k.do(fmt.Sprintf("resume connection %s%s", describe(p.flow), in(n.Name)), func() error {
-			_, err := p.what.request().Execute(unix.NETLINK_NETFILTER, 0)
-			if errors.Is(err, unix.EEXIST) { // it has begun again by itself
-				return nil
-			}
-			return err
-		}))
+		errs = append(errs, k.do(fmt.Sprintf("resume connection %s%s", describe(p.flow), in(n.Name)), p.what.Restore))
 		return true
 	})
 	if len(k.paused[n.VPCID]) == 0 {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"net/netip"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +13,8 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -192,7 +193,7 @@ func (k *Kernel) applyRootLinks(r plan.HostNamespace) error {
 // applyUnreachable makes the routes that catch what no interface has.
 func (k *Kernel) applyUnreachable(routes []plan.Route) error {
 	filter := &netlink.Route{Type: unix.RTN_UNREACHABLE, Table: unix.RT_TABLE_MAIN}
-	have, err := retry(func() ([]netlink.Route, error) {
+	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
@@ -268,7 +269,7 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 // peerIn tells whether the namespace has the other end of the host's link index.
 func peerIn(namespace, name string, index int) bool {
 	var ok bool
-	err := inNamespace(namespace, func() error {
+	err := netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(name)
 		ok = err == nil && link.Type() == "veth" && link.Attrs().ParentIndex == index
 		return nil
@@ -277,7 +278,7 @@ func peerIn(namespace, name string, index int) bool {
 }
 
 func createVeth(l plan.Link, namespace string) error {
-	ns, err := os.Open(netnsDir + "/" + namespace)
+	ns, err := netns.Open(namespace)
 	if err != nil {
 		return err
 	}
@@ -293,7 +294,7 @@ func createVeth(l plan.Link, namespace string) error {
 // removeRootLinks removes links and taps of ours in the host's namespace that the
 // plan doesn't have.
 func (k *Kernel) removeRootLinks(d plan.Desired) []error {
-	links, err := retry(netlink.LinkList)
+	links, err := nlmsg.Retry(netlink.LinkList)
 	if err != nil {
 		return []error{err}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -24,7 +25,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 	for name, l := range links {
 		names[l.Attrs().Index] = name
 	}
-	list, err := retry(func() ([]netlink.Route, error) {
+	list, err := nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, &netlink.Route{Table: unix.RT_TABLE_UNSPEC}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
@@ -98,7 +99,7 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 
 // applyPolicies makes the rules that have a bridge's packets routed by its subnet's table.
 func (k *Kernel) applyPolicies(n plan.Namespace) error {
-	list, err := retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
+	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -34,10 +35,10 @@ func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, erro
 		return TapInHost, err
 	}
 	namespace := plan.NamespaceName(k.cfg.Prefix, vpcID)
-	if !namespaceExists(namespace) {
+	if !netns.Exists(namespace) {
 		return TapAbsent, nil
 	}
-	if err := inNamespace(namespace, func() (err error) { ok, err = there(); return err }); err != nil {
+	if err := netns.In(namespace, func() (err error) { ok, err = there(); return err }); err != nil {
 		return TapAbsent, fmt.Errorf("tap %s: %w", name, err)
 	}
 	if ok {

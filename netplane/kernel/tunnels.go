@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"os"
 	"os/exec"
 	"slices"
 	"sync"
@@ -17,18 +16,20 @@ import (
 	"github.com/vishvananda/netlink/nl"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 // tunnelFlags of a VXLAN device in a bridge: it learns nothing and floods nothing. Source
 // MACs are not bound to it, as packets that were routed bear the router's.
-var tunnelFlags = []portFlag{
-	{nl.IFLA_BRPORT_LEARNING, 0},
-	{nl.IFLA_BRPORT_UNICAST_FLOOD, 0},
-	{nl.IFLA_BRPORT_MCAST_FLOOD, 0},
-	{nl.IFLA_BRPORT_BCAST_FLOOD, 0},
-	{nl.IFLA_BRPORT_PROXYARP_WIFI, 1}, // the bridge answers ARP for the guests behind it
-	{nl.IFLA_BRPORT_GUARD, 1},
+var tunnelFlags = []nlmsg.PortFlag{
+	{Attr: nl.IFLA_BRPORT_LEARNING, On: 0},
+	{Attr: nl.IFLA_BRPORT_UNICAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_MCAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_BCAST_FLOOD, On: 0},
+	{Attr: nl.IFLA_BRPORT_PROXYARP_WIFI, On: 1}, // the bridge answers ARP for the guests behind it
+	{Attr: nl.IFLA_BRPORT_GUARD, On: 1},
 }
 
 // applyTunnel has the device as planned, guarded before it comes up. It runs in the
@@ -65,7 +66,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 		}
 	}
 	if !ports.has(index, tunnelFlags) {
-		if err := k.do("guard port "+t.Name+in(namespace), func() error { return guardPort(index, tunnelFlags) }); err != nil {
+		if err := k.do("guard port "+t.Name+in(namespace), func() error { return nlmsg.SetPortFlags(index, tunnelFlags) }); err != nil {
 			return err
 		}
 	}
@@ -90,12 +91,12 @@ func isTunnel(v *netlink.Vxlan, t plan.Tunnel) bool {
 // createTunnel makes the device in the calling thread's namespace at once, with its outer
 // side in the host's: a device that were made there and moved could be left behind.
 func (k *Kernel) createTunnel(t plan.Tunnel) error {
-	here, err := os.Open(threadNS)
+	here, err := netns.Current()
 	if err != nil {
 		return err
 	}
 	defer here.Close()
-	return onThread(func() error {
+	return netns.OnThread(func() error {
 		if err := unix.Setns(int(k.host.Fd()), unix.CLONE_NEWNET); err != nil {
 			return err
 		}
@@ -157,7 +158,7 @@ func (k *Kernel) setFar(index int, tunnel string, f plan.FDBEntry, namespace str
 		})
 		req.AddData(nl.NewRtAttr(netlink.NDA_DST, f.Host.AsSlice()))
 		req.AddData(nl.NewRtAttr(netlink.NDA_LLADDR, f.MAC))
-		req.AddData(nl.NewRtAttr(ndaPort, be16(uint16(f.Port))))
+		req.AddData(nl.NewRtAttr(ndaPort, binary.BigEndian.AppendUint16(nil, uint16(f.Port))))
 		_, err := req.Execute(unix.NETLINK_ROUTE, 0)
 		return err
 	})
@@ -170,7 +171,7 @@ func farKey(e netlink.Neigh) string {
 
 // listFDB returns the entries of bridges and tunnels, and the ports of those that have one.
 func listFDB() ([]netlink.Neigh, map[string]int, error) {
-	msgs, err := retry(func() ([][]byte, error) {
+	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
 		req := nl.NewNetlinkRequest(unix.RTM_GETNEIGH, unix.NLM_F_DUMP)
 		req.AddData(&netlink.Ndmsg{Family: unix.AF_BRIDGE})
 		return req.Execute(unix.NETLINK_ROUTE, 0)
@@ -217,7 +218,7 @@ func (k *Kernel) forgetFar(index int, tunnel string, f plan.FDBEntry, namespace 
 // ReadsVNI says whether filters can tell tunnels apart by their network identifier, by trying it
 // in a namespace of its own. Without it plan.Host's MixedTunnels is to be set.
 var ReadsVNI = sync.OnceValue(func() bool {
-	return onThread(func() error {
+	return netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -26,7 +27,7 @@ func (k *Kernel) SpreadUDP(ctx context.Context, eniID string, targets map[uint16
 	if len(targets) == 0 && s.udp == nil || sameTables(s.udp, want) {
 		return nil
 	}
-	return inNamespace(b.Name, func() error {
+	return netns.In(b.Name, func() error {
 		if _, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, want), nil); err != nil {
 			return err
 		}

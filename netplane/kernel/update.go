@@ -11,6 +11,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -205,7 +206,7 @@ func differences[T any, K comparable](was, want []T, same func(a, b T) bool, key
 // amend makes of a VPC as one whole plan has it what another wants.
 func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
 	delete(k.applied, n.VPCID) // until it is in force again
-	return inNamespace(n.Name, func() error {
+	return netns.In(n.Name, func() error {
 		ruled, dropped, err := k.amendObjects(ctx, was, n)
 		if err != nil {
 			return err

@@ -9,6 +9,8 @@ import (
 
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 )
 
 // Uplinks are the devices of the calling thread's namespace that lead to the internet, and
@@ -31,7 +33,7 @@ func Uplinks() (devices []string, source netip.Addr, err error) {
 			break
 		}
 	}
-	routes, err := retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere) })
+	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteGet(somewhere) })
 	if err != nil && !noRoute(err) {
 		return nil, netip.Addr{}, err
 	}
@@ -93,7 +95,7 @@ func defaultRoutes() ([]netlink.Route, error) {
 
 func mainRoutes() ([]netlink.Route, error) {
 	filter := &netlink.Route{Type: unix.RTN_UNICAST, Table: unix.RT_TABLE_MAIN}
-	return retry(func() ([]netlink.Route, error) {
+	return nlmsg.Retry(func() ([]netlink.Route, error) {
 		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_TYPE|netlink.RT_FILTER_TABLE)
 	})
 }

@@ -1,4 +1,4 @@
-package kernel
+package probe
 
 import (
 	"encoding/binary"
@@ -10,6 +10,8 @@ import (
 	"golang.org/x/net/bpf"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -100,7 +102,7 @@ func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkW
 		return nil, err
 	}
 	w := &linkWatch{}
-	err = inNamespace(namespace, func() (err error) {
+	err = netns.In(namespace, func() (err error) {
 		w.socket, err = packetSocket(program)
 		return err
 	})
@@ -143,7 +145,7 @@ func watchLinks(namespace string, filter linkFilter, see func(Sighting)) (*linkW
 }
 
 func (w *linkWatch) close() {
-	_ = w.socket.SetReadDeadline(longAgo)
+	nlmsg.Interrupt(w.socket)
 	w.reader.Wait()
 	w.socket.Close()
 }

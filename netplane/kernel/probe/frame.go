@@ -1,4 +1,4 @@
-package kernel
+package probe
 
 import (
 	"encoding/binary"
@@ -11,7 +11,7 @@ import (
 )
 
 // frame is the probe on the wire.
-func (p Probe) frame(to, from net.HardwareAddr) []byte {
+func (p Packet) frame(to, from net.HardwareAddr) []byte {
 	src, dst := p.Source.As4(), p.Destination.As4()
 	payload := p.segment()
 	ip := []byte{0x45, 0}
@@ -43,7 +43,7 @@ func (p Probe) frame(to, from net.HardwareAddr) []byte {
 
 // segment is what IP carries, without its checksum: a TCP SYN, an empty UDP datagram, or
 // an ICMP echo request.
-func (p Probe) segment() []byte {
+func (p Packet) segment() []byte {
 	var s []byte
 	switch p.Protocol {
 	case plan.ProtocolICMP:

@@ -1,8 +1,7 @@
-package kernel
+package probe
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,41 +11,33 @@ import (
 	"sync"
 	"time"
 
-	"github.com/vishvananda/netlink/nl"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Numbers of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h.
-const (
-	ctNew           = 0
-	ctaProtoICMPID  = 4
-	statusSeenReply = 1 << 1
-)
-
-// probeTuple is how connection tracking knows a probe.
-type probeTuple struct {
+// tuple is how connection tracking knows a probe.
+type tuple struct {
 	protocol uint8
 	src, dst netip.AddrPort // ICMP: the source's port is the echo's id
 }
 
-func (p Probe) tuple() probeTuple {
-	t := probeTuple{uint8(p.Protocol), netip.AddrPortFrom(p.Source, uint16(p.SourcePort)), netip.AddrPortFrom(p.Destination, uint16(p.Port))}
+func (p Packet) tuple() tuple {
+	t := tuple{uint8(p.Protocol), netip.AddrPortFrom(p.Source, uint16(p.SourcePort)), netip.AddrPortFrom(p.Destination, uint16(p.Port))}
 	if p.Protocol == plan.ProtocolICMP {
 		t.dst = netip.AddrPortFrom(p.Destination, 0)
 	}
 	return t
 }
 
-func tupleOf(b []byte) (t probeTuple, ok bool) {
-	t.src, t.dst, t.protocol, ok = flowTuple(b)
-	if t.protocol == plan.ProtocolICMP {
-		if id := attributes(attributes(b)[nl.CTA_TUPLE_PROTO])[ctaProtoICMPID]; len(id) == 2 {
-			t.src = netip.AddrPortFrom(t.src.Addr(), binary.BigEndian.Uint16(id))
-		}
+func tupleOf(t conntrack.Tuple) tuple {
+	if t.Protocol == plan.ProtocolICMP {
+		t.Src = netip.AddrPortFrom(t.Src.Addr(), t.ICMPID)
 	}
-	return t, ok
+	return tuple{t.Protocol, t.Src, t.Dst}
 }
 
 // place is a namespace in which connections are tracked; a NAT gateway's is of no VPC.
@@ -63,33 +54,33 @@ func placesOf(list []plan.Namespace) (out []place) {
 // filters let the packet pass, and not before.
 type sight struct {
 	place    place
-	tuple    probeTuple
+	tuple    tuple
 	answered bool
 	to, back netip.AddrPort // where it went, and where answers go, after translation
-	entry    tracked
+	entry    conntrack.Entry
 }
 
 // trackedWatch listens to connection tracking. To look at its table afterwards would not
 // do: an answer that refuses a connection takes the entry away at once.
 type trackedWatch struct {
-	match   func(probeTuple) bool
+	match   func(tuple) bool
 	see     func(sight) // from a goroutine a place
 	sockets []*os.File
 	readers sync.WaitGroup
 }
 
-func watchTracked(places []place, match func(probeTuple) bool, see func(sight)) (*trackedWatch, error) {
+func watchTracked(places []place, match func(tuple) bool, see func(sight)) (*trackedWatch, error) {
 	w := &trackedWatch{match: match, see: see}
 	const groups = 1<<(unix.NFNLGRP_CONNTRACK_NEW-1) | 1<<(unix.NFNLGRP_CONNTRACK_UPDATE-1) | 1<<(unix.NFNLGRP_CONNTRACK_DESTROY-1)
 	for _, at := range places {
 		var f *os.File
-		err := inNamespace(at.namespace, func() (err error) {
-			f, err = netfilterSocket(groups)
+		err := netns.In(at.namespace, func() (err error) {
+			f, err = nlmsg.NetfilterSocket(groups)
 			return err
 		})
 		if err != nil {
 			w.close()
-			return nil, fmt.Errorf("watch connections%s: %w", in(at.namespace), err)
+			return nil, fmt.Errorf("watch connections in %s: %w", at.namespace, err)
 		}
 		w.sockets = append(w.sockets, f)
 		w.readers.Go(func() { w.read(f, at) })
@@ -99,7 +90,7 @@ func watchTracked(places []place, match func(probeTuple) bool, see func(sight)) 
 
 func (w *trackedWatch) close() {
 	for _, f := range w.sockets {
-		_ = f.SetReadDeadline(longAgo)
+		nlmsg.Interrupt(f)
 	}
 	w.readers.Wait()
 	for _, f := range w.sockets {
@@ -117,7 +108,7 @@ func (w *trackedWatch) read(f *os.File, at place) {
 		if err != nil {
 			return
 		}
-		eachMessage(buf[:got], func(kind uint16, body []byte) {
+		nlmsg.EachMessage(buf[:got], func(kind uint16, body []byte) {
 			if s, ok := sightOf(kind, body, w.match); ok {
 				s.place = at
 				w.see(s)
@@ -128,30 +119,19 @@ func (w *trackedWatch) read(f *os.File, at place) {
 
 // sightOf reads an event, if it is about the probe. An entry that ends this soon was ended
 // by an answer that refuses the connection.
-func sightOf(kind uint16, body []byte, match func(probeTuple) bool) (s sight, ok bool) {
-	if kind>>8 != unix.NFNL_SUBSYS_CTNETLINK || len(body) < nl.SizeofNfgenmsg {
+func sightOf(kind uint16, body []byte, match func(tuple) bool) (s sight, ok bool) {
+	e, ended, ok := conntrack.Event(kind, body)
+	if !ok || !match(tupleOf(e.Orig)) {
 		return s, false
 	}
-	attrs := attributes(body[nl.SizeofNfgenmsg:])
-	if s.tuple, ok = tupleOf(attrs[nl.CTA_TUPLE_ORIG]); !ok || !match(s.tuple) {
-		return s, false
-	}
-	s.answered = kind&0xff == ctDelete
-	if status := attrs[nl.CTA_STATUS]; len(status) == 4 && binary.BigEndian.Uint32(status)&statusSeenReply != 0 {
-		s.answered = true
-	}
-	if from, to, _, ok := flowTuple(attrs[nl.CTA_TUPLE_REPLY]); ok {
-		s.to, s.back = from, to
-	}
-	s.entry = tracked{orig: slices.Clone(attrs[nl.CTA_TUPLE_ORIG]), id: slices.Clone(attrs[nl.CTA_ID])}
-	return s, true
+	return sight{tuple: tupleOf(e.Orig), answered: ended || e.Answered(), to: e.Reply.Src, back: e.Reply.Dst, entry: e}, true
 }
 
 // await waits for a verdict, and after one that is yes for an answer. A connection that
 // nobody answered is forgotten again.
-func await(ctx context.Context, sights <-chan sight, own string, places int, out *ProbeResult) error {
+func await(ctx context.Context, sights <-chan sight, own string, places int, out *Result) error {
 	seen := map[string]sight{}
-	timer := time.NewTimer(probeVerdict)
+	timer := time.NewTimer(waitVerdict)
 	defer timer.Stop()
 	for len(seen) < places || !out.Answered {
 		select {
@@ -167,7 +147,7 @@ func await(ctx context.Context, sights <-chan sight, own string, places int, out
 			if _, known := seen[id]; !known {
 				seen[id] = s
 				out.Passed = append(out.Passed, id)
-				timer.Reset(probeAnswered)
+				timer.Reset(waitAnswer)
 			}
 			if id == own {
 				out.Reached, out.Answered = s.to, out.Answered || s.answered
@@ -181,7 +161,7 @@ func await(ctx context.Context, sights <-chan sight, own string, places int, out
 func forget(list []sight) error {
 	var errs []error
 	for _, s := range list {
-		errs = append(errs, inNamespace(s.place.namespace, s.entry.delete))
+		errs = append(errs, netns.In(s.place.namespace, s.entry.Delete))
 	}
 	return errors.Join(errs...)
 }

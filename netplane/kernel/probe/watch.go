@@ -1,4 +1,4 @@
-package kernel
+package probe
 
 import (
 	"cmp"
@@ -53,7 +53,7 @@ const mostSights = 512
 
 // Watching looks out for a probe until End or Close.
 type Watching struct {
-	k       *Kernel
+	tap     string // of the interface
 	of      Watch
 	vpc     plan.Namespace
 	box     place // of the NAT gateway; its namespace is "" if there is none
@@ -70,21 +70,17 @@ type Watching struct {
 	more   chan struct{} // has an element after more was seen
 }
 
-// Watch begins to look out for a probe: when it returns, nothing of it can be missed. The
-// plan must be in force.
-func (k *Kernel) Watch(ctx context.Context, of Watch) (*Watching, error) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.addUp()
-	n, ok := k.applied[of.VPC]
-	at := slices.IndexFunc(n.VPC.Interfaces, func(i plan.Interface) bool { return i.ID == of.ENI })
-	if !ok || at < 0 {
-		return nil, fmt.Errorf("watch for a probe to %s: %w", of.ENI, ErrNotPlanned)
+// Start begins to look out for a probe in the VPC n, whose plan must be in force. When it returns,
+// nothing of the probe can be missed. prefix is the plan's Host.Prefix.
+func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Watching, error) {
+	i, ok := interfaceOf(n, of.ENI)
+	if !ok {
+		return nil, fmt.Errorf("watch for a probe to %s: %w", of.ENI, ErrNoInterface)
 	}
-	w := &Watching{k: k, of: of, vpc: n, counted: []plan.Namespace{n}, more: make(chan struct{}, 1)}
+	w := &Watching{tap: plan.TapName(prefix, of.ENI), of: of, vpc: n, counted: []plan.Namespace{n}, more: make(chan struct{}, 1)}
 	places, from := placesOf([]plan.Namespace{n}), of.Sources
-	if i := n.VPC.Interfaces[at]; i.NAT {
-		w.box = place{namespace: plan.NATName(k.cfg.Prefix, i.ID)}
+	if i.NAT {
+		w.box = place{namespace: plan.NATName(prefix, i.ID)}
 		w.own = []netip.Addr{i.PrivateIP}
 		if i.PublicIP.IsValid() {
 			w.own = append(w.own, i.PublicIP)
@@ -96,7 +92,7 @@ func (k *Kernel) Watch(ctx context.Context, of Watch) (*Watching, error) {
 		}
 	}
 	var err error
-	if w.before, err = k.countersOf(ctx, w.counted); err != nil {
+	if w.before, err = countersOf(ctx, w.counted); err != nil {
 		return nil, err
 	}
 	if w.tracked, err = watchTracked(places, w.matches, w.track); err != nil {
@@ -104,14 +100,14 @@ func (k *Kernel) Watch(ctx context.Context, of Watch) (*Watching, error) {
 	}
 	if w.links, err = watchLinks(n.Name, linkFilter{of.Protocol, of.Port, from, of.Destinations}, w.sighted); err != nil {
 		w.tracked.close()
-		return nil, fmt.Errorf("watch for a probe%s: %w", in(n.Name), err)
+		return nil, fmt.Errorf("watch for a probe in %s: %w", n.Name, err)
 	}
 	return w, nil
 }
 
 // matches says whether a connection may be the probe's: its source's port is not known
 // before it is sent.
-func (w *Watching) matches(t probeTuple) bool {
+func (w *Watching) matches(t tuple) bool {
 	port := w.of.Port
 	if w.of.Protocol == plan.ProtocolICMP {
 		port = 0
@@ -132,7 +128,7 @@ func (w *Watching) track(s sight) {
 func (w *Watching) sighted(s Sighting) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.frames) < mostSights && s.Link != probeFarLink { // that is its being sent
+	if len(w.frames) < mostSights && s.Link != farLink { // that is its being sent
 		w.frames = append(w.frames, s)
 	}
 	w.tell()
@@ -169,9 +165,7 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 		case <-w.more:
 		}
 	}
-	w.k.mu.Lock()
-	defer w.k.mu.Unlock()
-	after, err := w.k.countersOf(ctx, w.counted)
+	after, err := countersOf(ctx, w.counted)
 	if err != nil {
 		return out, errors.Join(err, forget(of))
 	}
@@ -201,7 +195,6 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 		}
 		of = append(of, s)
 	}
-	tap := plan.TapName(w.k.cfg.Prefix, w.of.ENI)
 	for _, f := range w.frames {
 		again := slices.Contains(w.own, f.Source.Addr())
 		if !again && int(f.Source.Port()) != port {
@@ -211,7 +204,7 @@ func (w *Watching) result(port int) (out WatchResult, of []sight, over bool) {
 		switch {
 		case again && f.Out && out.Delivered && !slices.ContainsFunc(w.vpc.Links, func(l plan.Link) bool { return l.Name == f.Link && l.Kind == plan.KindBridge }):
 			out.Left = f.Link
-		case !again && f.Out && f.Link == tap:
+		case !again && f.Out && f.Link == w.tap:
 			out.Delivered, out.Passed = true, true
 		case !again && !f.Out:
 			out.Arrived = cmp.Or(out.Arrived, f.Link)

@@ -1,11 +1,17 @@
-package kernel
+package probe
 
 import (
 	"bufio"
+	"bytes"
+	"context"
 	"fmt"
 	"io"
+	"os/exec"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // savedChain is a chain as iptables-save -c prints it.
@@ -103,4 +109,20 @@ func targetOf(rule string) string {
 		}
 	}
 	return ""
+}
+
+// countersOf reads the filters' counters of namespaces, in iptables-save's words.
+func countersOf(ctx context.Context, list []plan.Namespace) (out [][]savedChain, err error) {
+	for _, n := range list {
+		var text []byte
+		err := netns.In(n.Name, func() (err error) {
+			text, err = exec.CommandContext(ctx, "iptables-save", "-c").Output()
+			return err
+		})
+		if err != nil {
+			return nil, fmt.Errorf("iptables-save in %s: %w", n.Name, err)
+		}
+		out = append(out, parseCounters(bytes.NewReader(text)))
+	}
+	return out, nil
 }

@@ -1,0 +1,179 @@
+// Package conntrack reads and changes the kernel's table of tracked connections: to end those
+// that no rule allows, to take a moving guest's along, and to count flows. Every function works in
+// the calling thread's network namespace, unless it takes a namespace's name.
+package conntrack
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"github.com/vishvananda/netlink/nl"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// Numbers of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the library lacks.
+const (
+	ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode = 4, 5, 6
+	ctaCounterPackets, ctaCounterBytes                 = 1, 2
+	ctaTCPState                                        = 1
+
+	statusSeenReply = 0x02
+	statusAssured   = 0x04
+	statusConfirmed = 0x08 // every entry of the table has it
+)
+
+// Tuple is one direction of a tracked connection. Protocols without ports have port 0.
+type Tuple struct {
+	Protocol           uint8
+	Src, Dst           netip.AddrPort
+	ICMPID             uint16
+	ICMPType, ICMPCode uint8
+}
+
+// Count is how much went one way.
+type Count struct{ Packets, Bytes uint64 }
+
+// Entry is a tracked connection.
+type Entry struct {
+	// Orig is as the first packet came. Reply is what answers have, which differs from Orig
+	// turned around where addresses are translated.
+	Orig, Reply Tuple
+
+	key, id        []byte // as the kernel wrote them, to name the entry to it
+	status         uint32
+	seconds        uint32 // until it is forgotten
+	tcpState       uint8
+	counted        bool // the namespace kept counters when it began
+	sent, answered Count
+}
+
+// List returns the table.
+func List() ([]Entry, error) {
+	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
+		return request(nl.IPCTNL_MSG_CT_GET, unix.NLM_F_DUMP).Execute(unix.NETLINK_NETFILTER, 0)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("list tracked connections: %w", err)
+	}
+	out := make([]Entry, 0, len(msgs))
+	for _, m := range msgs {
+		e, ok := parse(m)
+		if !ok {
+			return nil, errors.New("list tracked connections: the kernel sent one without addresses")
+		}
+		out = append(out, e)
+	}
+	return out, nil
+}
+
+// Event reads a message of a socket that listens to connection tracking. ok is false for other messages.
+func Event(kind uint16, body []byte) (e Entry, ended, ok bool) {
+	if kind>>8 != unix.NFNL_SUBSYS_CTNETLINK {
+		return e, false, false
+	}
+	e, ok = parse(slices.Clone(body)) // the entry outlives the socket's buffer
+	return e, kind&0xff == nl.IPCTNL_MSG_CT_DELETE, ok
+}
+
+// Answered reports whether a packet came back.
+func (e Entry) Answered() bool { return e.status&statusSeenReply != 0 }
+
+// Forwarded is the connection as FORWARD sees it: the reply's source is where it really
+// went, and the original source is where it really came from.
+func (e Entry) Forwarded() plan.Flow {
+	o := e.Orig
+	f := plan.Flow{
+		Protocol: int(o.Protocol), Src: o.Src.Addr(), Dst: e.Reply.Src.Addr(),
+		DstPort: int(o.Dst.Port()), ICMPType: int(o.ICMPType), ICMPCode: int(o.ICMPCode),
+	}
+	if o.Dst.Addr() != f.Dst {
+		f.NATDst = o.Dst.Addr()
+	}
+	if back := e.Reply.Dst.Addr(); back != f.Src {
+		f.NATSrc = back
+	}
+	return f
+}
+
+// Delete ends the connection, unless it has ended already.
+func (e Entry) Delete() error {
+	req := request(nl.IPCTNL_MSG_CT_DELETE, unix.NLM_F_ACK)
+	req.AddData(nl.NewRtAttr(nl.CTA_TUPLE_ORIG|unix.NLA_F_NESTED, e.key))
+	if e.id != nil { // so that a successor with the same addresses is left alone
+		req.AddData(nl.NewRtAttr(nl.CTA_ID, e.id))
+	}
+	_, err := req.Execute(unix.NETLINK_NETFILTER, 0)
+	if err == unix.ENOENT {
+		return nil
+	}
+	return err
+}
+
+func request(cmd, flags int) *nl.NetlinkRequest {
+	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_CTNETLINK<<8|cmd, flags)
+	req.AddData(&nl.Nfgenmsg{NfgenFamily: unix.AF_INET, Version: nl.NFNETLINK_V0})
+	return req
+}
+
+// parse reads an entry of a dump or of an event. The entry points into m.
+func parse(m []byte) (e Entry, ok bool) {
+	if len(m) < nl.SizeofNfgenmsg {
+		return e, false
+	}
+	for kind, value := range nlmsg.Attributes(m[nl.SizeofNfgenmsg:]) {
+		switch kind {
+		case nl.CTA_TUPLE_ORIG:
+			e.key, e.Orig = value, parseTuple(value)
+		case nl.CTA_TUPLE_REPLY:
+			e.Reply = parseTuple(value)
+		case nl.CTA_ID:
+			e.id = value
+		case nl.CTA_STATUS:
+			e.status = uint32(number(value))
+		case nl.CTA_TIMEOUT:
+			e.seconds = uint32(number(value))
+		case nl.CTA_PROTOINFO:
+			e.tcpState = uint8(number(nlmsg.Find(value, nl.CTA_PROTOINFO_TCP, ctaTCPState)))
+		case nl.CTA_COUNTERS_ORIG:
+			e.counted, e.sent = true, parseCount(value)
+		case nl.CTA_COUNTERS_REPLY:
+			e.answered = parseCount(value)
+		}
+	}
+	return e, e.Orig.Src.IsValid() && e.Reply.Src.IsValid()
+}
+
+func parseTuple(b []byte) Tuple {
+	ip, proto := nlmsg.Find(b, nl.CTA_TUPLE_IP), nlmsg.Find(b, nl.CTA_TUPLE_PROTO)
+	field := func(attr int) uint64 { return number(nlmsg.Find(proto, attr)) }
+	end := func(address, port int) netip.AddrPort {
+		a, _ := netip.AddrFromSlice(nlmsg.Find(ip, address))
+		return netip.AddrPortFrom(a, uint16(field(port)))
+	}
+	return Tuple{
+		Protocol: uint8(field(nl.CTA_PROTO_NUM)),
+		Src:      end(nl.CTA_IP_V4_SRC, nl.CTA_PROTO_SRC_PORT), Dst: end(nl.CTA_IP_V4_DST, nl.CTA_PROTO_DST_PORT),
+		ICMPID: uint16(field(ctaProtoICMPID)), ICMPType: uint8(field(ctaProtoICMPType)), ICMPCode: uint8(field(ctaProtoICMPCode)),
+	}
+}
+
+func parseCount(b []byte) Count {
+	return Count{number(nlmsg.Find(b, ctaCounterPackets)), number(nlmsg.Find(b, ctaCounterBytes))}
+}
+
+// number reads a big-endian attribute of any width. One that is missing is 0.
+func number(b []byte) (n uint64) {
+	for _, digit := range b {
+		n = n<<8 | uint64(digit)
+	}
+	return n
+}
+
+func be16(v uint16) []byte { return binary.BigEndian.AppendUint16(nil, v) }
+func be32(v uint32) []byte { return binary.BigEndian.AppendUint32(nil, v) }

@@ -1,0 +1,187 @@
+package conntrack
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"net/netip"
+	"os"
+
+	"github.com/vishvananda/netlink/nl"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// Flow is a tracked connection with its counters, as the two ends see it that are behind
+// the VPC's address translation: A began it.
+type Flow struct {
+	ID       uint32 // the kernel's, good as long as the connection is tracked
+	Protocol uint8
+	A, B     netip.AddrPort // without ports, and for ICMP, the port is 0
+	AB, BA   Count
+}
+
+// Reject is a packet that no rule let pass.
+type Reject struct {
+	Protocol uint8
+	Src, Dst netip.AddrPort
+	Bytes    int
+	TCPFlags uint8
+}
+
+// FlowWatch receives what happens in a VPC's namespace. Its functions are called by one
+// goroutine.
+type FlowWatch struct {
+	Ended    func(Flow)   // a connection is tracked no more; its last counters
+	Rejected func(Reject) // only in a VPC whose plan has LogFlows
+	Lost     func()       // the kernel had more to tell than was read in time
+	Ready    func()       // from now on nothing is missed; may be nil
+}
+
+// Flows lists the connections that have counters. Those that began before the VPC's plan had
+// LogFlows have none.
+func Flows() (out []Flow, err error) {
+	list, err := List()
+	for _, e := range list {
+		if e.counted {
+			out = append(out, e.flow())
+		}
+	}
+	return out, err
+}
+
+// flow has the first packet's source as who began. Who it reached, after any translation, is who answers.
+func (e Entry) flow() Flow {
+	return Flow{ID: uint32(number(e.id)), Protocol: e.Orig.Protocol, A: e.Orig.Src, B: e.Reply.Src, AB: e.sent, BA: e.answered}
+}
+
+// WatchFlows reports the flows of a namespace until ctx ends (then nil) or its socket fails.
+func WatchFlows(ctx context.Context, namespace string, w FlowWatch) error {
+	var ended, rejected *os.File
+	err := netns.In(namespace, func() (err error) {
+		if ended, err = nlmsg.NetfilterSocket(1 << (unix.NFNLGRP_CONNTRACK_DESTROY - 1)); err != nil {
+			return err
+		}
+		rejected, err = nlmsg.NetfilterSocket(0)
+		if err == nil {
+			err = bindLog(rejected, plan.RejectGroup)
+		}
+		return err
+	})
+	for _, f := range []*os.File{ended, rejected} {
+		if f != nil {
+			defer f.Close()
+			defer context.AfterFunc(ctx, func() { nlmsg.Interrupt(f) })()
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("watch flows in %s: %w", namespace, err)
+	}
+	if w.Ready != nil {
+		w.Ready()
+	}
+	type packet struct {
+		data []byte
+		err  error
+	}
+	packets, done := make(chan packet), make(chan struct{})
+	defer close(done)
+	for _, f := range []*os.File{ended, rejected} {
+		go func() {
+			buf := make([]byte, 1<<17)
+			for {
+				n, err := f.Read(buf)
+				p := packet{append([]byte(nil), buf[:max(n, 0)]...), err}
+				select {
+				case packets <- p:
+				case <-done:
+					return
+				}
+				if err != nil && !errors.Is(err, unix.ENOBUFS) {
+					return
+				}
+			}
+		}()
+	}
+	for {
+		var p packet
+		select {
+		case <-ctx.Done():
+			return nil
+		case p = <-packets:
+		}
+		switch {
+		case errors.Is(p.err, unix.ENOBUFS):
+			w.Lost()
+		case p.err != nil && ctx.Err() != nil:
+			return nil
+		case p.err != nil:
+			return fmt.Errorf("watch flows in %s: %w", namespace, p.err)
+		}
+		nlmsg.EachMessage(p.data, func(kind uint16, body []byte) {
+			if e, over, ok := Event(kind, body); ok && over && e.counted {
+				w.Ended(e.flow())
+			} else if kind == unix.NFNL_SUBSYS_ULOG<<8|nfulnlPacket {
+				if r, ok := parseReject(body); ok {
+					w.Rejected(r)
+				}
+			}
+		})
+	}
+}
+
+// Numbers of linux/netfilter/nfnetlink_log.h.
+const (
+	nfulnlPacket     = 0
+	nfulnlConfig     = 1
+	nfulaCfgCmd      = 1
+	nfulaCfgMode     = 2
+	nfulaPayload     = 9
+	nfulnlCmdBind    = 1
+	nfulnlCopyPacket = 2
+)
+
+// bindLog has the packets of an NFLOG group sent to the socket, their heads alone.
+func bindLog(f *os.File, group uint16) error {
+	config := func(attr int, value []byte) []byte {
+		req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_ULOG<<8|nfulnlConfig, 0)
+		req.AddData(&nl.Nfgenmsg{NfgenFamily: unix.AF_UNSPEC, Version: nl.NFNETLINK_V0, ResId: group<<8 | group>>8})
+		req.AddData(nl.NewRtAttr(attr, value))
+		return req.Serialize()
+	}
+	mode := append(binary.BigEndian.AppendUint32(nil, 64), nfulnlCopyPacket, 0)
+	for _, m := range [][]byte{config(nfulaCfgCmd, []byte{nfulnlCmdBind}), config(nfulaCfgMode, mode)} {
+		if _, err := f.Write(m); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// parseReject reads the head of a packet that NFLOG shows.
+func parseReject(m []byte) (r Reject, ok bool) {
+	if len(m) < nl.SizeofNfgenmsg {
+		return r, false
+	}
+	p := nlmsg.Find(m[nl.SizeofNfgenmsg:], nfulaPayload)
+	if len(p) < 20 || p[0]>>4 != 4 {
+		return r, false
+	}
+	head := int(p[0]&15) * 4
+	r.Protocol, r.Bytes = p[9], int(binary.BigEndian.Uint16(p[2:]))
+	var from, to uint16
+	first := binary.BigEndian.Uint16(p[6:])&0x1fff == 0 // a later fragment has no ports
+	if (r.Protocol == plan.ProtocolTCP || r.Protocol == plan.ProtocolUDP) && first && len(p) >= head+4 {
+		from, to = binary.BigEndian.Uint16(p[head:]), binary.BigEndian.Uint16(p[head+2:])
+	}
+	if r.Protocol == plan.ProtocolTCP && first && len(p) >= head+14 {
+		r.TCPFlags = p[head+13]
+	}
+	r.Src = netip.AddrPortFrom(netip.AddrFrom4([4]byte(p[12:16])), from)
+	r.Dst = netip.AddrPortFrom(netip.AddrFrom4([4]byte(p[16:20])), to)
+	return r, true
+}

@@ -1,0 +1,139 @@
+package conntrack
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"github.com/vishvananda/netlink/nl"
+	"golang.org/x/sys/unix"
+)
+
+// Carried is a tracked connection of a guest that moves to another host: what that host's
+// connection tracking needs to know to let it go on.
+type Carried struct {
+	Protocol uint8          `json:"protocol"` // TCP or UDP
+	From     netip.AddrPort `json:"from"`     // as it began
+	To       netip.AddrPort `json:"to"`
+	// ReplyFrom and ReplyTo are what answers have. They differ from To and From where
+	// addresses are translated.
+	ReplyFrom netip.AddrPort `json:"reply_from"`
+	ReplyTo   netip.AddrPort `json:"reply_to"`
+	State     uint8          `json:"state,omitempty"` // TCP's, as the kernel counts them
+	Status    uint32         `json:"status"`          // answered, assured
+	Seconds   uint32         `json:"seconds"`         // until it is forgotten
+}
+
+// Attributes and flags of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h.
+const (
+	ctaNATSrc, ctaNATDst             = 6, 13
+	ctaNATMinIP, ctaNATMaxIP         = 1, 2
+	ctaNATProto                      = 3
+	ctaPortMin, ctaPortMax           = 1, 2
+	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5
+	tcpLiberal                       = 0x08 // windows are not checked: nobody knows them here
+)
+
+// Export returns the connections that one of the addresses takes part in, and that can be carried.
+func Export(of []netip.Addr) (out []Carried, err error) {
+	list, err := List()
+	for _, e := range list {
+		if c, ok := e.Carried(); ok && c.touches(of) {
+			out = append(out, c)
+		}
+	}
+	return out, err
+}
+
+// Import adds connections that came from another host. Only those of the addresses are
+// taken, and those that are known already stay as they are.
+func Import(of []netip.Addr, flows []Carried) error {
+	var errs []error
+	for _, c := range flows {
+		if !c.valid() || !c.touches(of) {
+			continue
+		}
+		if err := c.Restore(); err != nil {
+			errs = append(errs, fmt.Errorf("carry connection %v -> %v: %w", c.From, c.To, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// Carried returns what is needed to make the entry again. ok is false unless it is of TCP or UDP.
+func (e Entry) Carried() (c Carried, ok bool) {
+	c = Carried{
+		Protocol: e.Orig.Protocol, From: e.Orig.Src, To: e.Orig.Dst, ReplyFrom: e.Reply.Src, ReplyTo: e.Reply.Dst,
+		State: e.tcpState, Status: e.status, Seconds: e.seconds,
+	}
+	return c, c.valid()
+}
+
+// Restore adds the connection to the table, unless it is there already.
+func (c *Carried) Restore() error {
+	_, err := c.request().Execute(unix.NETLINK_NETFILTER, 0)
+	if errors.Is(err, unix.EEXIST) {
+		return nil
+	}
+	return err
+}
+
+// touches reports whether it is a connection of one of the addresses.
+// Those with a host's own services end there.
+func (c *Carried) touches(of []netip.Addr) bool {
+	return !c.To.Addr().IsLinkLocalUnicast() &&
+		slices.ContainsFunc([]netip.AddrPort{c.From, c.To, c.ReplyFrom, c.ReplyTo}, func(a netip.AddrPort) bool { return slices.Contains(of, a.Addr()) })
+}
+
+func (c *Carried) valid() bool {
+	return (c.Protocol == unix.IPPROTO_TCP || c.Protocol == unix.IPPROTO_UDP) &&
+		c.From.Addr().Is4() && c.To.Addr().Is4() && c.ReplyFrom.Addr().Is4() && c.ReplyTo.Addr().Is4()
+}
+
+// request makes the connection as if it had begun here. The kernel takes the
+// original direction, and the translation in attributes beside it.
+func (c *Carried) request() *nl.NetlinkRequest {
+	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK)
+	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, c.Protocol, c.From, c.To))
+	req.AddData(tupleAttr(nl.CTA_TUPLE_REPLY, c.Protocol, c.To, c.From))
+	if c.ReplyFrom != c.To {
+		req.AddData(natAttr(ctaNATDst, c.ReplyFrom))
+	}
+	if c.ReplyTo != c.From {
+		req.AddData(natAttr(ctaNATSrc, c.ReplyTo))
+	}
+	req.AddData(nl.NewRtAttr(nl.CTA_STATUS, be32(c.Status&(statusSeenReply|statusAssured)|statusConfirmed)))
+	req.AddData(nl.NewRtAttr(nl.CTA_TIMEOUT, be32(max(c.Seconds, 1))))
+	if c.Protocol == unix.IPPROTO_TCP {
+		info := nl.NewRtAttr(nl.CTA_PROTOINFO|unix.NLA_F_NESTED, nil)
+		tcp := info.AddRtAttr(nl.CTA_PROTOINFO_TCP|unix.NLA_F_NESTED, nil)
+		tcp.AddRtAttr(ctaTCPState, []byte{c.State})
+		tcp.AddRtAttr(ctaTCPFlagsOrig, []byte{tcpLiberal, tcpLiberal})
+		tcp.AddRtAttr(ctaTCPFlagReply, []byte{tcpLiberal, tcpLiberal})
+		req.AddData(info)
+	}
+	return req
+}
+
+func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
+	t := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
+	ip := t.AddRtAttr(nl.CTA_TUPLE_IP|unix.NLA_F_NESTED, nil)
+	ip.AddRtAttr(nl.CTA_IP_V4_SRC, from.Addr().AsSlice())
+	ip.AddRtAttr(nl.CTA_IP_V4_DST, to.Addr().AsSlice())
+	proto := t.AddRtAttr(nl.CTA_TUPLE_PROTO|unix.NLA_F_NESTED, nil)
+	proto.AddRtAttr(nl.CTA_PROTO_NUM, []byte{protocol})
+	proto.AddRtAttr(nl.CTA_PROTO_SRC_PORT, be16(from.Port()))
+	proto.AddRtAttr(nl.CTA_PROTO_DST_PORT, be16(to.Port()))
+	return t
+}
+
+func natAttr(kind int, to netip.AddrPort) *nl.RtAttr {
+	n := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
+	n.AddRtAttr(ctaNATMinIP, to.Addr().AsSlice())
+	n.AddRtAttr(ctaNATMaxIP, to.Addr().AsSlice())
+	p := n.AddRtAttr(ctaNATProto|unix.NLA_F_NESTED, nil)
+	p.AddRtAttr(ctaPortMin, be16(to.Port()))
+	p.AddRtAttr(ctaPortMax, be16(to.Port()))
+	return n
+}

@@ -1,0 +1,130 @@
+// Package netns makes, enters and deletes named network namespaces, as "ip netns" does.
+package netns
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+
+	"golang.org/x/sys/unix"
+)
+
+// dir is where iproute2 keeps named namespaces.
+const dir = "/run/netns"
+
+// threadNS is the calling thread's namespace. /proc/self would be the main thread's.
+const threadNS = "/proc/thread-self/ns/net"
+
+// Open returns a handle of the named namespace.
+func Open(name string) (*os.File, error) { return os.Open(filepath.Join(dir, name)) }
+
+// Current returns a handle of the calling thread's namespace.
+func Current() (*os.File, error) { return os.Open(threadNS) }
+
+// In runs fn on an OS thread that is in the named namespace. Sockets that fn makes stay
+// there; goroutines that it starts do not run there.
+func In(name string, fn func() error) error {
+	ns, err := Open(name)
+	if err != nil {
+		return fmt.Errorf("network namespace %s: %w", name, err)
+	}
+	defer ns.Close()
+	return OnThread(func() error {
+		if err := unix.Setns(int(ns.Fd()), unix.CLONE_NEWNET); err != nil {
+			return fmt.Errorf("enter network namespace %s: %w", name, err)
+		}
+		return fn()
+	})
+}
+
+// OnThread runs fn on a locked thread and brings the thread back to its namespace
+// after it. A thread that does not come back is never given to anybody else.
+func OnThread(fn func() error) error {
+	runtime.LockOSThread()
+	home, err := Current()
+	if err != nil {
+		runtime.UnlockOSThread()
+		return err
+	}
+	defer func() {
+		if unix.Setns(int(home.Fd()), unix.CLONE_NEWNET) == nil {
+			runtime.UnlockOSThread()
+		}
+		home.Close()
+	}()
+	return fn()
+}
+
+// Exists reports whether there is such a namespace. It says no to what a crash left between the file and the mount.
+func Exists(name string) bool {
+	var fs unix.Statfs_t
+	return unix.Statfs(filepath.Join(dir, name), &fs) == nil && fs.Type == unix.NSFS_MAGIC
+}
+
+// Create does what "ip netns add" does.
+func Create(name string) error {
+	if err := shareDir(); err != nil {
+		return err
+	}
+	path := filepath.Join(dir, name)
+	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_RDONLY, 0)
+	if err != nil {
+		return err
+	}
+	f.Close()
+	err = OnThread(func() error {
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		return unix.Mount(threadNS, path, "none", unix.MS_BIND, "")
+	})
+	if err != nil {
+		os.Remove(path)
+	}
+	return err
+}
+
+// shareDir makes mounts below /run/netns spread to other mount namespaces, and
+// what is more, unmounts: a QEMU that has its own would keep the namespace alive.
+func shareDir() error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	err := unix.Mount("", dir, "none", unix.MS_SHARED|unix.MS_REC, "")
+	if errors.Is(err, unix.EINVAL) { // not a mount point yet
+		if err = unix.Mount(dir, dir, "none", unix.MS_BIND|unix.MS_REC, ""); err == nil {
+			err = unix.Mount("", dir, "none", unix.MS_SHARED|unix.MS_REC, "")
+		}
+	}
+	return err
+}
+
+// Delete removes the name. The namespace ends when nothing uses it any more.
+func Delete(name string) error {
+	path := filepath.Join(dir, name)
+	if err := unix.Unmount(path, unix.MNT_DETACH); err != nil && !errors.Is(err, unix.EINVAL) && !errors.Is(err, unix.ENOENT) {
+		return err
+	}
+	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// Names lists the named namespaces of this machine.
+func Names() ([]string, error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return nil, err
+	}
+	var out []string
+	for _, e := range entries {
+		out = append(out, e.Name())
+	}
+	return out, nil
+}
