@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/doctor"
 )
 
@@ -69,7 +69,7 @@ func printStray(w io.Writer, s *adminapi.StrayView) {
 // unknownGuests checks that the servers know all guests of this host.
 func unknownGuests(cfg *config) doctor.Check {
 	check := doctor.Check{Name: "unknown guests", Status: doctor.Pass, Detail: "none"}
-	kept, err := agent.Kept(cfg.DataDir)
+	kept, err := assigned.Kept(cfg.DataDir)
 	switch {
 	case err != nil:
 		check.Status, check.Detail = doctor.Warn, err.Error()

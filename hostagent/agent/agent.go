@@ -22,6 +22,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/hostagent/assigned"
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/metrics"
 
 	"github.com/micacloud/mica/hostagent/blockserver"
@@ -51,23 +53,8 @@ type Config struct {
 
 	DataDir, RunDir, Prefix string
 	// Keys seal guests' user data in the agent's files; nil leaves it readable.
-	Keys       Keys
-	PublicPool netip.Prefix
-	PoolOnLAN  bool // the pool is a range of a network of the host's own
-	// GuestReach are networks behind the host, beside the internet, that guests may begin
-	// connections to.
-	GuestReach []netip.Prefix
-	// Resolvers are the DNS servers that guests' questions go to, each with its port; none:
-	// the host's own.
-	Resolvers    []string
-	MTU          int
-	NetworkRates bool // hold interfaces to what their instances' types may have
-	// Underlay is this host's address among the others, by which VPCs reach over hosts.
-	Underlay netip.Addr
-	// TunnelPort is the UDP port where they reach this host; 0 is VXLAN's own.
-	TunnelPort int
-	// StorageDir is where images and volumes are: guests do not reach a server that has it.
-	StorageDir string
+	Keys assigned.Keys
+	hostnet.Settings
 
 	// Resync is how often all boots are looked at without a hint; 0 is 10 seconds.
 	Resync time.Duration
@@ -128,19 +115,11 @@ type Config struct {
 	Log     *slog.Logger
 }
 
-// announced are the public addresses that neighbours ask for by ARP, if they do.
-func (c *Config) announced() netip.Prefix {
-	if c.PoolOnLAN {
-		return c.PublicPool
-	}
-	return netip.Prefix{}
-}
-
 // Agent is one host's.
 type Agent struct {
 	cfg      Config
 	removed  bool // the log says that this host was removed; only the search for a server has it
-	set      *assignments
+	set      *assigned.Set
 	exec     *boot.Executor
 	net      network
 	reports  *reports
@@ -173,20 +152,20 @@ type Agent struct {
 // network is what the agent needs of the host's network besides what boots need.
 type network interface {
 	boot.Network
-	// changed receives a value when VPCs, groups or boots were assigned otherwise.
-	changed()
-	// run keeps the network as assigned until ctx ends.
-	run(ctx context.Context)
-	// objects lists what an instance has in the host's network, for people.
-	objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
-	// leases says what DHCP tells each of an instance's interfaces, for people.
-	leases(b *agentpb.Boot) []string
-	// probe sends one packet in an interface's place.
-	probe(ctx context.Context, p probe.Packet) (probe.Result, error)
-	// watch looks out for one that is sent elsewhere.
-	watch(ctx context.Context, w probe.Watch) (watching, error)
-	// dialFrom connects to a guest from an instance connect endpoint that is here.
-	dialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
+	// Changed is called when the assignments of VPCs, groups or boots have changed.
+	Changed()
+	// Run keeps the network as assigned until ctx ends.
+	Run(ctx context.Context)
+	// Objects lists what an instance has in the host's network, for people.
+	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
+	// Leases says what DHCP tells each of an instance's interfaces, for people.
+	Leases(b *agentpb.Boot) []string
+	// Probe sends one packet in an interface's place.
+	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
+	// Watch looks out for one that is sent elsewhere.
+	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
+	// DialFrom connects to a guest from an instance connect endpoint that is here.
+	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
 }
 
 // New reads the saved assignments and prepares the loops; nothing runs yet.
@@ -212,23 +191,25 @@ func New(cfg Config) (*Agent, error) {
 			return nil, err
 		}
 	}
-	a := &Agent{cfg: cfg, set: &assignments{path: filepath.Join(dir, "assignments"), volatile: cfg.Images == nil, inPlace: cfg.Kernel == nil, keys: cfg.Keys}, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
-	if err := a.set.load(); err != nil {
+	a := &Agent{cfg: cfg, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
+	var err error
+	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
+	if err != nil {
 		return nil, err
 	}
-	a.set.runs = a.runs
 	a.reports.keptGuests(a.keptGuests())
 	a.status.wake = make(chan struct{}, 1)
 	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
 	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
-	simulated := newSimNetwork()
-	simulated.a, a.net = a, simulated
-	if cfg.Kernel != nil {
-		n, err := newHostNetwork(a)
+	var flows migrate.Flows
+	if cfg.Kernel == nil {
+		a.net = hostnet.NewSimulated(a.networkConfig())
+	} else {
+		n, err := hostnet.New(a.networkConfig())
 		if err != nil {
 			return nil, err
 		}
-		a.net = n
+		a.net, flows = n, n.Flows()
 	}
 	a.exec = &boot.Executor{
 		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
@@ -251,7 +232,7 @@ func New(cfg Config) (*Agent, error) {
 			a.mover.Socket = s.MigrationSocket
 		}
 		if cfg.Kernel != nil {
-			a.mover.Flows, a.mover.Keep = flows{cfg.Kernel, cfg.announced()}, filepath.Join(dir, "flows")
+			a.mover.Flows, a.mover.Keep = flows, filepath.Join(dir, "flows")
 		}
 		a.exec.Mover = a.mover
 	}
@@ -273,16 +254,30 @@ func New(cfg Config) (*Agent, error) {
 	return a, nil
 }
 
+func (a *Agent) networkConfig() hostnet.Config {
+	c := a.cfg
+	return hostnet.Config{
+		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
+		Set: a.set, Kernel: c.Kernel, Disk: c.Disk, Metrics: c.Metrics, Log: c.Log,
+		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
+		Measured: func(m *agentpb.Measurement) {
+			if c.GuestMetrics {
+				a.measured.put(m)
+			}
+		},
+	}
+}
+
 // Run works until ctx ends. Guests, their network and their rules stay as they are.
 func (a *Agent) Run(ctx context.Context) {
 	var wg sync.WaitGroup
-	defer a.set.close()
+	defer a.set.Close()
 	if a.cfg.Disk != nil {
 		defer a.cfg.Disk.Close()
 	}
 	a.fetches.begin(ctx)
 	defer a.fetches.running.Wait()
-	wg.Go(func() { a.net.run(ctx) })
+	wg.Go(func() { a.net.Run(ctx) })
 	wg.Go(func() { a.watchHost(ctx) })
 	wg.Go(func() { a.boots.Run(ctx) })
 	wg.Go(func() { a.volumes.Run(ctx) })
@@ -320,7 +315,7 @@ func (a *Agent) wake(keys []string) {
 		case "volume":
 			guests = true
 			a.volumes.Hint(id)
-			if v := a.set.volume(id); v.GetInstanceId() != "" { // its guest may be to get another size
+			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may be to get another size
 				a.boots.Hint(v.InstanceId)
 			}
 		case "snapshot", "line":
@@ -336,7 +331,7 @@ func (a *Agent) wake(keys []string) {
 		}
 	}
 	if network {
-		a.net.changed()
+		a.net.Changed()
 	}
 	if guests {
 		a.reports.keptGuests(a.keptGuests())
@@ -347,7 +342,7 @@ func (a *Agent) wake(keys []string) {
 func (a *Agent) instances() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		known := map[string]bool{}
-		a.set.each("boot/", func(i *agentpb.Item) { known[i.GetBoot().GetInstanceId()] = true })
+		a.set.Each("boot/", func(i *agentpb.Item) { known[i.GetBoot().GetInstanceId()] = true })
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		defer cancel()
 		here, err := a.exec.Instances(ctx)
@@ -389,7 +384,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 		return 0, nil // its guest has a loop of its own, and is no orphan to be cleared away
 	}
 	for {
-		want := a.set.boot(id)
+		want := a.set.Boot(id)
 		if s := a.refusals.of(want); s != nil {
 			a.reports.boot(s)
 			return 0, nil
@@ -415,9 +410,9 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 				a.consoles.Hint(id)
 			}
 			if was < boot.PhaseEnded && status.Phase >= boot.PhaseEnded && a.cfg.Kernel != nil {
-				a.net.changed()
+				a.net.Changed()
 			}
-			if a.set.keptBoot(id) != nil {
+			if a.set.KeptBoot(id) != nil {
 				if err := a.lookAfterKept(want, status); err != nil {
 					return 0, err
 				}

@@ -144,7 +144,7 @@ func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	if err != nil {
 		return err
 	}
-	guest, err := a.net.dialFrom(ctx, c.InterfaceId, netip.AddrPortFrom(to, uint16(c.Port))) //nolint:gosec // the server has checked it
+	guest, err := a.net.DialFrom(ctx, c.InterfaceId, netip.AddrPortFrom(to, uint16(c.Port))) //nolint:gosec // the server has checked it
 	if err != nil {
 		return err
 	}
@@ -221,19 +221,19 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		out.Domain, err = h.Describe(ctx, instance)
 		note(err)
 	}
-	want := a.set.boot(instance)
+	want := a.set.Boot(instance)
 	served := want
 	if served == nil {
-		served = a.set.keptBoot(instance)
+		served = a.set.KeptBoot(instance)
 	}
 	if served != nil {
-		out.Leases = a.net.leases(served)
-		out.Network, err = a.net.objects(ctx, served)
+		out.Leases = a.net.Leases(served)
+		out.Network, err = a.net.Objects(ctx, served)
 		note(err)
 	}
 	steps, err := a.exec.Plan(ctx, want, instance)
 	note(err)
-	note(a.fetches.problem(a.set.volume(want.GetRootVolume()).GetImageDigest()))
+	note(a.fetches.problem(a.set.Volume(want.GetRootVolume()).GetImageDigest()))
 	for _, s := range steps {
 		out.Steps = append(out.Steps, s.String())
 	}

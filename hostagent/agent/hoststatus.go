@@ -134,7 +134,7 @@ func space(dir string) (size, free int64, err error) {
 
 // growth is how much this host's volumes can still grow, in MiB.
 func (a *Agent) growth() (mib int64) {
-	a.set.each("volume/", func(i *agentpb.Item) {
+	a.set.Each("volume/", func(i *agentpb.Item) {
 		v := i.GetVolume()
 		if v.Deleted {
 			return

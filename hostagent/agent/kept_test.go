@@ -3,11 +3,12 @@ package agent
 import (
 	"log/slog"
 	"net/netip"
-	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -29,10 +30,10 @@ func inGroup() *agentpb.Item {
 }
 
 // assigned loads what an agent of this world has saved.
-func (w *world) assigned() *assignments {
+func (w *world) assigned() *assigned.Set {
 	w.t.Helper()
-	a := &assignments{path: filepath.Join(w.dir, "agent", "assignments")}
-	if err := a.load(); err != nil {
+	a, err := assigned.Open(assigned.Options{Path: assigned.File(w.dir)})
+	if err != nil {
 		w.t.Fatal(err)
 	}
 	return a
@@ -63,15 +64,15 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 	w.start()
 	testkit.Wait(t, 10*time.Second, "it to be reported after a restart", runs)
 
-	if all, err := Kept(w.dir); err != nil || len(all) != 1 || all[0] != instance {
+	if all, err := assigned.Kept(w.dir); err != nil || len(all) != 1 || all[0] != instance {
 		t.Errorf("kept: %v %v", all, err)
 	}
 	a := w.assigned()
-	host, errs := networkInput(a, "t", netip.Prefix{}, func(*agentpb.Boot) bool { return false })
+	host, errs := hostnet.Input(a.All(), "t", netip.Prefix{})
 	if len(errs) > 0 || len(host.VPCs) != 1 || len(host.VPCs[0].Interfaces) != 1 || len(host.VPCs[0].Groups) != 2 || len(host.VPCs[0].Remotes) != 1 {
 		t.Fatalf("its network: %+v, %v", host.VPCs, errs)
 	}
-	if a.boot(instance) != nil || a.index().byAddress["vpc-1/10.0.0.5"] == nil {
+	if a.Boot(instance) != nil || a.Index().ByAddress["vpc-1/10.0.0.5"] == nil {
 		t.Error("it is wanted, or is not served")
 	}
 
@@ -80,7 +81,7 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 		guests, err := w.hyper.Observe(t.Context(), "")
 		return err == nil && len(guests) == 0 && len(w.volumes(t)) == 0 && len(w.reportedKept()) == 0
 	})
-	if left := w.assigned().all(); len(left) != 0 {
+	if left := w.assigned().All(); len(left) != 0 {
 		t.Errorf("left: %v", left)
 	}
 }
@@ -88,19 +89,18 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 // TestWhatIsKept: only what has run and has not ended is, with what it needs; what is named
 // again is the servers'.
 func TestWhatIsKept(t *testing.T) {
-	a := &assignments{path: filepath.Join(t.TempDir(), "assignments")}
-	if err := a.load(); err != nil {
+	runs := true
+	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir()), Runs: func(*agentpb.Boot) bool { return runs }})
+	if err != nil {
 		t.Fatal(err)
 	}
-	runs := true
-	a.runs = func(*agentpb.Boot) bool { return runs }
 	seq := uint64(0)
 	apply := func(complete bool, del []string, put ...*agentpb.Item) {
 		t.Helper()
 		if seq++; complete {
 			seq = 1
 		}
-		if _, err := a.apply(&agentpb.Update{Complete: complete, Seq: seq, Put: put, Del: del}); err != nil {
+		if _, err := a.Apply(&agentpb.Update{Complete: complete, Seq: seq, Put: put, Del: del}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -108,30 +108,30 @@ func TestWhatIsKept(t *testing.T) {
 	apply(true, nil, all...)
 	apply(true, nil, networkItems()[0]) // a backup from before the launch: the VPC, and nothing in it
 	for _, key := range []string{"boot/" + instance, "volume/vol-1", "group/sg-1", "group/sg-2"} {
-		if !a.item(key).GetKept() {
+		if !a.Item(key).GetKept() {
 			t.Errorf("%s is not kept", key)
 		}
 	}
-	if a.items["vpc/vpc-1"].Kept || a.item("remote/eni-2") != nil {
+	if a.Item("vpc/vpc-1").Kept || a.Item("remote/eni-2") != nil {
 		t.Error("of a VPC that is served the servers know what is in it")
 	}
 	older := networkItems()[1]
 	older.GetGroup().Members = nil
 	apply(false, nil, older)
-	host, _ := networkInput(a, "t", netip.Prefix{}, func(*agentpb.Boot) bool { return false })
+	host, _ := hostnet.Input(a.All(), "t", netip.Prefix{})
 	if m := host.VPCs[0].Groups[0].Members; len(m) != 1 || m[0].String() != "10.0.0.5" {
 		t.Errorf("members of its group: %v", m)
 	}
 	apply(false, nil, all...) // adopted
-	for key, item := range a.all() {
+	for key, item := range a.All() {
 		if item.Kept {
 			t.Errorf("%s is kept, though it is assigned", key)
 		}
 	}
 	runs = false // it was ended, and that was heard
 	apply(false, []string{"boot/" + instance, "volume/vol-1", "vpc/vpc-1", "group/sg-1", "group/sg-2", "remote/eni-2"})
-	if len(a.all()) != 0 {
-		t.Errorf("left: %v", a.all())
+	if len(a.All()) != 0 {
+		t.Errorf("left: %v", a.All())
 	}
 }
 
@@ -148,7 +148,7 @@ func TestWhoIsFollowed(t *testing.T) {
 		t.Errorf("a new host refuses a new cluster: %v", err)
 	}
 	for _, h := range []*agentpb.History{at("", 3, 2), at("a", 3, 9), nil} { // the last is of an old server
-		if _, err := a.set.apply(&agentpb.Update{Complete: true, Seq: 1, History: h}); err != nil {
+		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, History: h}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -172,7 +172,7 @@ func TestWhoIsFollowed(t *testing.T) {
 	if err := a.trusts(at("b", 1, 1)); err != nil {
 		t.Errorf("what the operator said does not count: %v", err)
 	}
-	if _, err := a.set.apply(&agentpb.Update{Complete: true, Seq: 1, History: at("b", 1, 1)}); err != nil {
+	if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, History: at("b", 1, 1)}); err != nil {
 		t.Fatal(err)
 	}
 	if err := a.trusts(at("a", 3, 9)); err == nil {

@@ -203,7 +203,7 @@ func (l *loading) tell(s *agentpb.VolumeStatus, have imagestore.VolumeInfo) {
 
 // do brings one volume on its way.
 func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
-	want := l.a.set.volume(id)
+	want := l.a.set.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
 	if want == nil || want.Deleted || errors.Is(err, imagestore.ErrNotFound) || err == nil && have.Source == "" {
 		return 0, l.over(ctx, id)
@@ -231,7 +231,7 @@ func (l *loading) over(ctx context.Context, id string) error {
 
 // pull has the guest that runs with a volume bring it over. Without one it waits for the next.
 func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
-	b := l.a.set.boot(want.InstanceId)
+	b := l.a.set.Boot(want.InstanceId)
 	if b == nil || b.Want != agentpb.Boot_WANT_RUNNING || l.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning ||
 		slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return d.VolumeId == want.Id && d.Detach != agentpb.Interface_NO }) ||
 		b.RootVolume != want.Id && !l.a.exec.Has(b.InstanceId, want.Id) {

@@ -11,6 +11,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -108,7 +109,7 @@ func (a *Agent) measure(ctx context.Context) {
 		}
 		next := began.Add(measureEvery).Truncate(time.Minute)
 		var boots []*agentpb.Boot
-		a.set.each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
+		a.set.Each("boot/", func(i *agentpb.Item) { boots = append(boots, i.GetBoot()) })
 		for _, b := range boots {
 			if a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
 				continue
@@ -182,7 +183,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 	counters := func(prefix string, d hypervisor.DiskUsage) map[string]uint64 {
 		return map[string]uint64{prefix + "ReadOps": d.Reads, prefix + "ReadBytes": d.ReadBytes, prefix + "WriteOps": d.Writes, prefix + "WriteBytes": d.WriteBytes}
 	}
-	for _, volume := range volumesOf(b) {
+	for _, volume := range assigned.VolumesOf(b) {
 		if d, ok := u.Disks[boot.Serial(volume)]; ok {
 			delete(u.Disks, boot.Serial(volume))
 			own := map[string]float64{}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
@@ -21,7 +22,7 @@ type memories struct {
 
 // Save implements boot.Memories. A snapshot that is being made ends first.
 func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
-	passphrase, err := m.a.passphrase(ctx, m.a.set.volume(b.RootVolume))
+	passphrase, err := m.a.passphrase(ctx, m.a.set.Volume(b.RootVolume))
 	if err != nil {
 		return err
 	}
@@ -54,7 +55,7 @@ func (m memories) Restore(ctx context.Context, b *agentpb.Boot, spec hypervisor.
 
 // Forget implements boot.Memories.
 func (m memories) Forget(b *agentpb.Boot) error {
-	for _, id := range volumesOf(b) {
+	for _, id := range assigned.VolumesOf(b) {
 		if err := m.a.cfg.Images.ForgetMemory(id); err != nil {
 			return err
 		}

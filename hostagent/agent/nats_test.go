@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -15,7 +16,7 @@ func TestNATGatewaysAreTold(t *testing.T) {
 	}
 	works, gone := map[string]bool{}, map[string]bool{}
 	said := func(nats ...*agentpb.NATGateway) string {
-		a.tellNATs(nats, func(vpc, eni string) (bool, bool) { return works[vpc+eni], gone[vpc+eni] })
+		a.reports.nat(hostnet.NATStatuses(nats, func(vpc, eni string) (bool, bool) { return works[vpc+eni], gone[vpc+eni] }))
 		var out []string
 		for _, n := range a.reports.take().GetNats() {
 			out = append(out, n.Id+" "+n.State.String())

@@ -26,7 +26,7 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	r, err := a.net.probe(ctx, p)
+	r, err := a.net.Probe(ctx, p)
 	if err != nil {
 		return nil, err
 	}

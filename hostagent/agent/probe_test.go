@@ -17,25 +17,26 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // probed is a host's network that notes what it was to send.
 type probed struct {
-	*simNetwork
+	*hostnet.Simulated
 	asked probe.Packet
 	did   probe.Result
 	err   error
 }
 
-func (p *probed) probe(_ context.Context, in probe.Packet) (probe.Result, error) {
+func (p *probed) Probe(_ context.Context, in probe.Packet) (probe.Result, error) {
 	p.asked = in
 	return p.did, p.err
 }
 
 func TestProbeCommand(t *testing.T) {
-	net := &probed{simNetwork: newSimNetwork()}
+	net := &probed{Simulated: hostnet.NewSimulated(hostnet.Config{})}
 	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: net, replies: make(chan *agentpb.Reply, 1)}
 	ask := func(p *agentpb.Probe) *agentpb.Reply {
 		a.command(t.Context(), nil, &agentpb.Command{Id: 3, Kind: &agentpb.Command_Probe{Probe: p}})
@@ -76,7 +77,7 @@ func TestProbeCommand(t *testing.T) {
 	if r := ask(good()); r.Error != "no such link" {
 		t.Errorf("a probe that failed: %v", r)
 	}
-	a.net = net.simNetwork
+	a.net = net.Simulated
 	if r := ask(good()); !strings.Contains(r.Error, "simulated") {
 		t.Errorf("a simulated host: %v", r)
 	}
@@ -100,13 +101,13 @@ func (l *looked) Close() { l.closed.Store(true) }
 
 // looker is a host's network whose watches see what they are told to.
 type looker struct {
-	*simNetwork
+	*hostnet.Simulated
 	did  probe.WatchResult
 	made []*looked
 	err  error
 }
 
-func (l *looker) watch(_ context.Context, of probe.Watch) (watching, error) {
+func (l *looker) Watch(_ context.Context, of probe.Watch) (hostnet.Watching, error) {
 	if l.err != nil {
 		return nil, l.err
 	}
@@ -116,7 +117,7 @@ func (l *looker) watch(_ context.Context, of probe.Watch) (watching, error) {
 
 func TestWatchCommands(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		net := &looker{simNetwork: newSimNetwork()}
+		net := &looker{Simulated: hostnet.NewSimulated(hostnet.Config{})}
 		a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: net, replies: make(chan *agentpb.Reply, 1)}
 		session, lost := context.WithCancel(t.Context())
 		begin := func(name string, change ...func(*agentpb.Watch)) *agentpb.Reply {
@@ -197,7 +198,7 @@ func TestWatchCommands(t *testing.T) {
 			t.Error("a watch outlives its session")
 		}
 	})
-	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: newSimNetwork(), replies: make(chan *agentpb.Reply, 1)}
+	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: hostnet.NewSimulated(hostnet.Config{}), replies: make(chan *agentpb.Reply, 1)}
 	a.command(t.Context(), nil, &agentpb.Command{Kind: &agentpb.Command_Watch{Watch: &agentpb.Watch{Destinations: []string{"10.0.0.5"}, Protocol: 6}}})
 	if r := <-a.replies; !strings.Contains(r.Error, "simulated") {
 		t.Errorf("a simulated host: %v", r)
@@ -206,7 +207,7 @@ func TestWatchCommands(t *testing.T) {
 
 // A command of a newer server is refused in words, so that the server can say so.
 func TestUnknownCommand(t *testing.T) {
-	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: newSimNetwork(), replies: make(chan *agentpb.Reply, 1)}
+	a := &Agent{cfg: Config{Log: slog.New(slog.DiscardHandler)}, net: hostnet.NewSimulated(hostnet.Config{}), replies: make(chan *agentpb.Reply, 1)}
 	newer := protowire.AppendVarint(protowire.AppendTag(nil, 1, protowire.VarintType), 7)
 	newer = protowire.AppendBytes(protowire.AppendTag(newer, 1000, protowire.BytesType), nil)
 	c := new(agentpb.Command)

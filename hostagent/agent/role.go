@@ -10,8 +10,11 @@ import (
 
 var errNoServer = errors.New("this host has no session with a server at the moment")
 
-// credentials asks the server for what an instance's guest has by its profile.
-func (a *Agent) credentials(ctx context.Context, instance string) (*agentpb.RoleCredentials, error) {
+// leader implements hostnet.Servers by the agent's session.
+type leader struct{ *Agent }
+
+// Credentials asks the server for what an instance's guest has by its profile.
+func (a leader) Credentials(ctx context.Context, instance string) (*agentpb.RoleCredentials, error) {
 	conn := a.control.Load()
 	if conn == nil {
 		return nil, errNoServer
@@ -19,8 +22,8 @@ func (a *Agent) credentials(ctx context.Context, instance string) (*agentpb.Role
 	return agentpb.NewControlClient(conn).Credentials(ctx, &agentpb.CredentialsRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// connectKeys asks the server for the SSH keys that were sent to an instance's guest.
-func (a *Agent) connectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error) {
+// ConnectKeys asks the server for the SSH keys that were sent to an instance's guest.
+func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error) {
 	conn := a.control.Load()
 	if conn == nil {
 		return nil, errNoServer
@@ -28,8 +31,8 @@ func (a *Agent) connectKeys(ctx context.Context, instance string) (*agentpb.Conn
 	return agentpb.NewControlClient(conn).ConnectKeys(ctx, &agentpb.ConnectKeysRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// visit opens a guest's way to the API.
-func (a *Agent) visit(ctx context.Context, instance string, from netip.AddrPort) (agentpb.Control_VisitClient, error) {
+// Visit opens a guest's way to the API.
+func (a leader) Visit(ctx context.Context, instance string, from netip.AddrPort) (agentpb.Control_VisitClient, error) {
 	conn := a.control.Load()
 	if conn == nil {
 		return nil, errNoServer
@@ -41,8 +44,8 @@ func (a *Agent) visit(ctx context.Context, instance string, from netip.AddrPort)
 	return stream, err
 }
 
-// trust asks the server whom guests are to trust when they call the API.
-func (a *Agent) trust(ctx context.Context) ([]byte, error) {
+// Trust asks the server whom guests are to trust when they call the API.
+func (a leader) Trust(ctx context.Context) ([]byte, error) {
 	conn := a.control.Load()
 	if conn == nil {
 		return nil, errNoServer

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/internal/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -142,9 +143,9 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			if update == nil {
 				continue
 			}
-			changed, err := a.set.apply(update)
+			changed, err := a.set.Apply(update)
 			if err != nil {
-				if !errors.Is(err, errGap) {
+				if !errors.Is(err, assigned.ErrGap) {
 					a.refuse(update, err)
 					select { // the report goes out before the session ends
 					case <-ctx.Done():

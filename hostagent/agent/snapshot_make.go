@@ -20,12 +20,12 @@ import (
 // make makes a snapshot, and at the same moment all others that are wanted of the guest: a hypervisor shows one
 // moment of a guest at a time.
 func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
-	of := cmp.Or(s.a.set.volume(want.VolumeId).GetInstanceId(), want.VolumeId)
+	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
 	if !s.take(of) {
 		return 200 * time.Millisecond, nil
 	}
 	defer func() { s.free(of, again) }()
-	g, written, again, err := s.guest(ctx, s.a.set.volume(want.VolumeId).GetInstanceId())
+	g, written, again, err := s.guest(ctx, s.a.set.Volume(want.VolumeId).GetInstanceId())
 	if again != 0 || err != nil {
 		return again, err
 	}
@@ -85,14 +85,14 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 		return found, false, 0, err
 	}
 	for _, g := range guests {
-		if g.State == hypervisor.Paused && (s.a.set.boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
+		if g.State == hypervisor.Paused && (s.a.set.Boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
 			return found, false, 200 * time.Millisecond, nil // QEMU has let go of the disks, or has not taken them yet
 		}
 		if g.State != hypervisor.Ended {
 			return snapshot.Guest{Instance: instance, Epoch: g.Epoch}, g.State != hypervisor.Paused, 0, nil
 		}
 	}
-	if b := s.a.set.boot(instance); b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseEnded {
+	if b := s.a.set.Boot(instance); b.GetWant() == agentpb.Boot_WANT_RUNNING && b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseEnded {
 		return found, false, 100 * time.Millisecond, nil
 	}
 	return found, false, 0, nil
@@ -102,10 +102,10 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 // be. Those that wait for their guest's reboot come after that.
 func (s *snapshots) together(ctx context.Context, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
-	s.a.set.each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
+	s.a.set.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
 	moments := map[string][]*agentpb.Snapshot{}
 	for _, x := range all {
-		if x.VolumeId != "" && cmp.Or(s.a.set.volume(x.VolumeId).GetInstanceId(), x.VolumeId) == of && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
+		if x.VolumeId != "" && cmp.Or(s.a.set.Volume(x.VolumeId).GetInstanceId(), x.VolumeId) == of && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			moment := cmp.Or(x.Moment, x.Id)
 			moments[moment] = append(moments[moment], x)
 		}
@@ -149,7 +149,7 @@ var errNoVolume = errors.New("the volume's file is not on this host")
 
 // file finds a volume's file. A volume that never was in a guest gets it now.
 func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
-	want := s.a.set.volume(volume)
+	want := s.a.set.Volume(volume)
 	v, err := s.a.cfg.Images.Volume(volume)
 	if want != nil {
 		v, err = s.a.describe(ctx, want)
@@ -201,7 +201,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
-	passphrase, err := s.a.passphrase(ctx, s.a.set.volume(want.VolumeId))
+	passphrase, err := s.a.passphrase(ctx, s.a.set.Volume(want.VolumeId))
 	if err != nil {
 		return nil, err
 	}
@@ -222,7 +222,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 		Progress: func(percent int) {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 		},
-		Wanted: func() bool { return s.a.set.item("snapshot/"+want.Id) != nil },
+		Wanted: func() bool { return s.a.set.Item("snapshot/"+want.Id) != nil },
 		Done: func(stored int64, err error) {
 			*again = max(*again, s.ended(ctx, want, stored, err))
 		},
@@ -282,8 +282,8 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 // reads reports whether a volume is read as a file. If its guest is to begin that ends: the guest is shown to the
 // snapshot before its first instruction. One that runs already gets the volume later.
 func (s *snapshots) reads(volume string) bool {
-	instance := s.a.set.volume(volume).GetInstanceId()
-	b := s.a.set.boot(instance)
+	instance := s.a.set.Volume(volume).GetInstanceId()
+	b := s.a.set.Boot(instance)
 	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
 	s.mu.Lock()
 	defer s.mu.Unlock()

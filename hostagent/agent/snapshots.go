@@ -61,7 +61,7 @@ func newSnapshots(a *Agent) *snapshots {
 func (s *snapshots) keys() iter.Seq[string] {
 	var all []string
 	for _, kind := range []string{"snapshot/", "line/"} {
-		s.a.set.each(kind, func(i *agentpb.Item) { all = append(all, i.Key) })
+		s.a.set.Each(kind, func(i *agentpb.Item) { all = append(all, i.Key) })
 	}
 	return slices.Values(all)
 }
@@ -82,7 +82,7 @@ func (s *snapshots) repository(ctx context.Context) (id, place string) {
 
 // wanted reports whether a snapshot of a volume is still to be made.
 func (s *snapshots) wanted(volume string) (wanted bool) {
-	s.a.set.each("snapshot/", func(i *agentpb.Item) {
+	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
 		wanted = wanted || x.VolumeId == volume && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING
 	})
@@ -93,7 +93,7 @@ func (s *snapshots) wanted(volume string) (wanted bool) {
 // what it writes.
 func (s *snapshots) ready(b *agentpb.Boot) error {
 	var waits error
-	s.a.set.each("snapshot/", func(i *agentpb.Item) {
+	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
 		s.mu.Lock()
 		begun := s.begun[x.Id]
@@ -122,7 +122,7 @@ func (s *snapshots) forgetVolume(id string) error {
 func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 	s.moves.RLock()
 	defer s.moves.RUnlock()
-	item := s.a.set.item(key)
+	item := s.a.set.Item(key)
 	if l := item.GetLine(); l != nil && s.a.transfers.works(l.Deleted) {
 		return 200 * time.Millisecond, nil
 	} else if l != nil {
@@ -221,9 +221,9 @@ func within(some, others []string) bool {
 
 // assigned reports whether there is something to do for a snapshot.
 func (s *snapshots) assigned(id string) (is bool) {
-	if s.a.set.item("snapshot/"+id) != nil || s.a.set.item("export/"+id) != nil {
+	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil {
 		return true
 	}
-	s.a.set.each("line/", func(i *agentpb.Item) { is = is || slices.Contains(i.GetLine().Deleted, id) })
+	s.a.set.Each("line/", func(i *agentpb.Item) { is = is || slices.Contains(i.GetLine().Deleted, id) })
 	return is
 }

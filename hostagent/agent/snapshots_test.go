@@ -37,7 +37,7 @@ func TestSnapshotsWithoutAGuest(t *testing.T) {
 		return &agentpb.Item{Key: "snapshot/" + id, Value: &agentpb.Item_Snapshot{Snapshot: &agentpb.Snapshot{Id: id, VolumeId: volume, Moment: "snap-0", Key: make([]byte, 32)}}}
 	}
 	const one, two, lost = "vol-00000000000000001", "vol-00000000000000002", "vol-00000000000000003"
-	if _, err := a.set.apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{
+	if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{
 		volume(one, false), volume(two, false), volume(lost, true), snapshot("snap-1", one), snapshot("snap-2", two), snapshot("snap-3", lost),
 	}}); err != nil {
 		t.Fatal(err)

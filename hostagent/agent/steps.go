@@ -86,7 +86,7 @@ var finished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \
 // console looks for cloud-init's last line in a running guest's console, and for firmware that has
 // found nothing to start, the less often the longer the guest has run: many never say either.
 func (a *Agent) console(_ context.Context, instance string) (time.Duration, error) {
-	b := a.set.boot(instance)
+	b := a.set.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
 		return 0, nil
 	}

@@ -54,7 +54,7 @@ func newTemplates(a *Agent) *templates {
 
 func (t *templates) keys() iter.Seq[string] {
 	var all []string
-	t.a.set.each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
+	t.a.set.Each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
 	here, _ := os.ReadDir(t.dir) // there is none before the first template
 	for _, e := range here {
 		all = append(all, e.Name())
@@ -74,7 +74,7 @@ func (t *templates) ready(id string) bool {
 
 // clone makes the root volume of a fast launch as a copy of its template. Without one the volume is made as any other.
 func (t *templates) clone(want *agentpb.Volume) {
-	b := t.a.set.boot(want.InstanceId)
+	b := t.a.set.Boot(want.InstanceId)
 	if b.GetRootVolume() != want.Id || want.Exists || want.Coming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory) {
 		return
 	}
@@ -84,7 +84,7 @@ func (t *templates) clone(want *agentpb.Volume) {
 }
 
 func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
-	want, status := t.a.set.item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
+	want, status := t.a.set.Item("template/"+id).GetTemplate(), &agentpb.TemplateStatus{Id: id}
 	switch {
 	case want == nil:
 		delete(t.failed, id)
@@ -149,7 +149,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 		} else if failure != nil {
 			return failure, nil
 		}
-		if t.a.set.item("template/"+id) == nil {
+		if t.a.set.Item("template/"+id) == nil {
 			return errors.New("fast launch was disabled"), nil
 		}
 		select {

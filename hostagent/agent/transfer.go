@@ -41,12 +41,12 @@ func newTransfers(a *Agent) *transfers {
 
 func (t *transfers) keys() iter.Seq[string] {
 	var all []string
-	t.a.set.each("snapshot/", func(i *agentpb.Item) {
+	t.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		if i.GetSnapshot().GetImport() != nil {
 			all = append(all, i.Key)
 		}
 	})
-	t.a.set.each("export/", func(i *agentpb.Item) { all = append(all, i.Key) })
+	t.a.set.Each("export/", func(i *agentpb.Item) { all = append(all, i.Key) })
 	return slices.Values(all)
 }
 
@@ -67,7 +67,7 @@ func (t *transfers) set(id string, busy bool) {
 
 // do imports or exports one disk.
 func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
-	item := t.a.set.item(key)
+	item := t.a.set.Item(key)
 	if item == nil {
 		t.a.reports.forgetSnapshots(t.a.snapshots.assigned)
 		return 0, nil
@@ -106,7 +106,7 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 func (t *transfers) whileWanted(ctx context.Context, key string, end context.CancelCauseFunc) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
-	for t.a.set.item(key) != nil {
+	for t.a.set.Item(key) != nil {
 		select {
 		case <-ctx.Done():
 			return

@@ -30,7 +30,7 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	status.Bytes = file.Size
 	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.said(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
 	err = to.WriteObject(ctx, want.Object, from, file.Size)
-	if context.Cause(ctx) != nil && t.a.set.item("export/"+want.Id) == nil { // it was cancelled
+	if context.Cause(ctx) != nil && t.a.set.Item("export/"+want.Id) == nil { // it was cancelled
 		return to.DeleteObject(context.WithoutCancel(ctx), want.Object)
 	}
 	if err != nil {

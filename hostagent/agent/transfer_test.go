@@ -48,7 +48,7 @@ func TestTransfers(t *testing.T) {
 	do := func(item *agentpb.Item) *agentpb.SnapshotStatus {
 		t.Helper()
 		seq++
-		if _, err := a.set.apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
+		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := a.transfers.do(t.Context(), item.Key); err != nil {

@@ -75,7 +75,7 @@ type volumeFiles struct{ a *Agent }
 
 // Open implements migrate.Files.
 func (v volumeFiles) Open(volume, host string, move int64) (*os.File, error) {
-	want := v.a.set.volume(volume)
+	want := v.a.set.Volume(volume)
 	switch {
 	case v.a.cfg.Images == nil || want == nil || want.Deleted:
 		return nil, errors.New("the volume is not here")

@@ -88,7 +88,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 		t.Helper()
 		seq++
 		v.Id, v.SizeGib = id, 1
-		if _, err := to.set.apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: v}}}}); err != nil {
+		if _, err := to.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: v}}}}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/simdisk"
@@ -34,7 +35,7 @@ type localVolumes struct{ a *Agent }
 // Image implements boot.Volumes. An image that is not here is fetched, and checked like
 // any other: its digest is its name.
 func (v localVolumes) Image(ctx context.Context, volume string) error {
-	want := v.a.set.volume(volume)
+	want := v.a.set.Volume(volume)
 	if want == nil {
 		return boot.ErrNotYet // its assignment comes with the boot's or right after it
 	}
@@ -82,7 +83,7 @@ func (v localVolumes) fetch(ctx context.Context, digest string) error {
 // Volume implements boot.Volumes.
 func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
-	want := v.a.set.volume(volume)
+	want := v.a.set.Volume(volume)
 	switch {
 	case want == nil:
 		return none, boot.ErrNotYet // its assignment comes with the boot's or right after it
@@ -181,7 +182,7 @@ func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(v
 func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
 
 func (a *Agent) shape(volume string) hypervisor.Shape {
-	v := a.set.volume(volume)
+	v := a.set.Volume(volume)
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
 }
 
@@ -211,8 +212,8 @@ func (a *Agent) tellVolumes(b *agentpb.Boot) {
 	if a.exec.Stalled(b.InstanceId) {
 		impaired = stalled
 	}
-	for _, id := range volumesOf(b) {
-		if v := a.set.volume(id); v != nil && !v.Deleted && !v.Coming && (id == b.RootVolume || a.exec.Has(b.InstanceId, id)) {
+	for _, id := range assigned.VolumesOf(b) {
+		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Coming && (id == b.RootVolume || a.exec.Has(b.InstanceId, id)) {
 			a.tellVolume(v, impaired)
 		}
 	}
@@ -224,11 +225,11 @@ func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.
 // Abandon implements boot.Volumes. On storage that others have, the next host takes the
 // file as it is, and may have done so already.
 func (v localVolumes) Abandon(volume string) error {
-	want := v.a.set.volume(volume)
+	want := v.a.set.Volume(volume)
 	if want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
 		return nil
 	}
-	if b := v.a.set.boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
+	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
 		return v.a.deleteVolume(volume) // a template's copy
 	}
 	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
@@ -240,7 +241,7 @@ func (v localVolumes) Abandon(volume string) error {
 
 // drop removes the file of a volume that another host has.
 func (a *Agent) drop(volume string) error {
-	if have := a.set.volume(volume); have != nil && !have.Coming {
+	if have := a.set.Volume(volume); have != nil && !have.Coming {
 		return nil
 	}
 	return a.deleteVolume(volume)
@@ -257,7 +258,7 @@ func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dr
 
 // Abandon implements boot.Volumes.
 func (v simVolumes) Abandon(volume string) error {
-	if want := v.a.set.volume(volume); want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
+	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
 		return nil
 	}
 	return v.a.deleteVolume(volume)
@@ -268,7 +269,7 @@ func (v simVolumes) Image(context.Context, string) error { return nil }
 
 // Volume implements boot.Volumes.
 func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, error) {
-	if want := v.a.set.volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
+	if want := v.a.set.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
 		return hypervisor.Disk{}, boot.ErrNotYet
 	}
 	if _, ok := v.a.cfg.Disk.Read(simdisk.Volumes + volume); !ok {
@@ -276,22 +277,16 @@ func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, e
 			return hypervisor.Disk{}, err
 		}
 	}
-	if want := v.a.set.volume(volume); want != nil {
+	if want := v.a.set.Volume(volume); want != nil {
 		v.a.tellVolume(want, "")
 	}
 	return hypervisor.Disk{Format: "qcow2"}, nil
 }
 
-func (s *assignments) volume(id string) *agentpb.Volume {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	return s.items["volume/"+id].GetVolume()
-}
-
 func (a *Agent) volumeKeys() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		var ids []string
-		a.set.each("volume/", func(i *agentpb.Item) { ids = append(ids, i.GetVolume().GetId()) })
+		a.set.Each("volume/", func(i *agentpb.Item) { ids = append(ids, i.GetVolume().GetId()) })
 		for _, id := range ids {
 			if !yield(id) {
 				return
@@ -304,7 +299,7 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 // Files that no assignment names are left alone: only an explicit word destroys data. Making a
 // volume is its boot's step.
 func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
-	want := a.set.volume(id)
+	want := a.set.Volume(id)
 	if want == nil {
 		a.reports.forgetVolume(id)
 		return 0, nil
@@ -316,7 +311,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	default:
 		return 0, a.grow(ctx, want)
 	}
-	if b := a.set.boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
+	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
 	if guest, err := a.exec.Holder(id); err != nil || guest != "" { // one that it was taken from, and has not let go
@@ -339,7 +334,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		}
 	}
 	a.reports.volume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
-	if b := a.set.keptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
+	if b := a.set.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
 		return 0, a.forgetKept(want.InstanceId)
 	}
 	return 0, nil
@@ -373,16 +368,7 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 }
 
 // has reports whether a boot is to have a volume.
-func has(b *agentpb.Boot, volume string) bool { return slices.Contains(volumesOf(b), volume) }
-
-// volumesOf returns the ids of a boot's volumes, the root's first.
-func volumesOf(b *agentpb.Boot) []string {
-	out := []string{b.GetRootVolume()}
-	for _, d := range b.GetDisks() {
-		out = append(out, d.VolumeId)
-	}
-	return out
-}
+func has(b *agentpb.Boot, volume string) bool { return slices.Contains(assigned.VolumesOf(b), volume) }
 
 // diskDeletedFile is beside the record of a boot whose root volume was deleted: a state that was
 // restored from an older backup does not know that the instance was terminated.

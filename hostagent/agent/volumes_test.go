@@ -44,7 +44,7 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 		item := &agentpb.Item{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{
 			Id: id, ImageDigest: image.Digest, SizeGib: 1, InstanceId: instance, Exists: exists, Coming: coming,
 		}}}
-		if _, err := a.set.apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
+		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)
 		}
 		disk, err := a.exec.Volumes.Volume(t.Context(), id)

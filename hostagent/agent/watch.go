@@ -10,15 +10,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
-
-// watching is a probe that is looked out for.
-type watching interface {
-	End(ctx context.Context, sourcePort int) (probe.WatchResult, error)
-	Close()
-}
 
 const (
 	watchFor      = 30 * time.Second // before a watch that nobody ends is forgotten
@@ -35,7 +30,7 @@ type watches struct {
 
 // heldWatch is a watch until somebody takes it. It is not made yet without one.
 type heldWatch struct {
-	watching
+	hostnet.Watching
 	kept []func() bool // that stop what would forget it
 }
 
@@ -51,7 +46,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 	}
 	short, cancel := context.WithTimeout(ctx, watchTimeout)
 	defer cancel()
-	made, err := net.watch(short, of)
+	made, err := net.Watch(short, of)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil {
@@ -63,7 +58,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 			made.Close()
 		}
 	}
-	held.watching = made
+	held.Watching = made
 	held.kept = []func() bool{time.AfterFunc(watchFor, forget).Stop, context.AfterFunc(ctx, forget)}
 	return nil
 }
@@ -87,18 +82,18 @@ func (w *watches) reserve(name string) (*heldWatch, error) {
 }
 
 // take removes a watch, and returns nil if there is none, or none yet.
-func (w *watches) take(name string) watching {
+func (w *watches) take(name string) hostnet.Watching {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	held := w.has[name]
-	if held == nil || held.watching == nil {
+	if held == nil || held.Watching == nil {
 		return nil
 	}
 	delete(w.has, name)
 	for _, stop := range held.kept {
 		stop()
 	}
-	return held.watching
+	return held.Watching
 }
 
 // end ends a watch and replies with what it saw.

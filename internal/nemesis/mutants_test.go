@@ -49,7 +49,7 @@ var mutants = []mutant{
 		"r := s.readers[m]", "r := s.readers[m+1]"},
 	{"an interface that goes is not told", "controlplane/dispatch/stream.go",
 		"} else if was.visible(h.id) {\n\t\t\tdel[key]", "} else if was.visible(h.id) && false {\n\t\t\tdel[key]"},
-	{"a host forgets what it has appended", "hostagent/agent/journal.go",
+	{"a host forgets what it has appended", "hostagent/assigned/journal.go",
 		"for len(b)-at >= recordHead {", "for len(b)-at >= recordHead && len(out) < 3 {"},
 	{"a guest that arrives does not wait for the source to let go", "hostagent/boot/plan_move.go",
 		"case want.GetFrom() == nil:", "case g != nil && g.State == hypervisor.Paused:"},

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/schedule"
 	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
@@ -105,7 +105,7 @@ func (c *cluster) unsettled() string {
 // look at the state gives them.
 func (c *cluster) untold(v store.View) (why []string) {
 	for _, h := range c.hosts {
-		have, err := agent.Saved(h.dir)
+		have, err := assigned.Saved(h.dir)
 		if err != nil {
 			return append(why, fmt.Sprintf("%s: %v", h.name, err))
 		}

@@ -25,7 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
-	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -221,11 +221,11 @@ func (c *cloud) host(t *rapid.T, prefix, group string) plan.Host {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h, errs := agent.NetworkInput(dispatch.Assignments(c.db.Stale(), "host-1"), prefix, netip.Prefix{})
+	h, errs := hostnet.Input(dispatch.Assignments(c.db.Stale(), "host-1"), prefix, netip.Prefix{})
 	if len(errs) > 0 {
 		t.Fatalf("the agent cannot read what the server sends: %v", errs)
 	}
-	if flat, _ := agent.NetworkInput(dispatch.FlatAssignments(c.db.Stale(), "host-1"), prefix, netip.Prefix{}); !reflect.DeepEqual(flat, h) {
+	if flat, _ := hostnet.Input(dispatch.FlatAssignments(c.db.Stale(), "host-1"), prefix, netip.Prefix{}); !reflect.DeepEqual(flat, h) {
 		t.Fatalf("with interfaces one by one the host's network is\n%+v\nand with whole VPCs\n%+v", flat, h)
 	}
 	return h

@@ -1,14 +1,15 @@
-package agent
+package hostnet
 
 import (
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // bound gives each interface of a boot the rate of its instance's type.
-func bound(host *plan.Host, set *assignments) {
+func bound(host *plan.Host, set *assigned.Set) {
 	rates, of := map[string]plan.Rate{}, map[string]string{}
-	set.each("boot/", func(item *agentpb.Item) {
+	set.Each("boot/", func(item *agentpb.Item) {
 		b := item.GetBoot()
 		for _, n := range b.GetInterfaces() {
 			rates[n.Id] = plan.Rate{BaselineMbps: int(b.BaselineMbps), BurstMbps: int(b.BurstMbps)}

@@ -1,4 +1,4 @@
-package agent
+package hostnet
 
 import (
 	"fmt"
@@ -7,54 +7,55 @@ import (
 	"net/netip"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// NetworkInput makes the network plan's input of what is assigned to a host, by key, as an
+// Input makes the network plan's input of what is assigned to a host, by key, as an
 // agent does that has ended none of it. What cannot be read is an error of its own.
-func NetworkInput(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (plan.Host, []error) {
-	set := new(assignments)
-	set.hold(items)
-	return networkInput(set, prefix, pool, func(*agentpb.Boot) bool { return false })
+func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (plan.Host, []error) {
+	return networkInput(assigned.Of(items), prefix, pool, func(*agentpb.Boot) bool { return false })
 }
 
 // networkInput makes the network plan's input from the assignments. What cannot be read
 // is left out and said: one bad row must not take the network of the others away. A boot
 // that is over has no public address here any more: another host may have it by now.
-func networkInput(set *assignments, prefix string, pool netip.Prefix, over func(*agentpb.Boot) bool) (plan.Host, []error) {
+func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func(*agentpb.Boot) bool) (plan.Host, []error) {
 	in := reader{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
-	set.each("members/", func(item *agentpb.Item) { host.Members = in.members(item.GetMembers()) })
+	set.Each("members/", func(item *agentpb.Item) { host.Members = in.members(item.GetMembers()) })
 	var order []string
-	set.each("vpc/", func(item *agentpb.Item) {
+	set.Each("vpc/", func(item *agentpb.Item) {
 		v := in.vpc(item.GetVpc())
 		in.vpcs[v.ID], order = v, append(order, v.ID)
 	})
-	set.each("remote/", func(item *agentpb.Item) {
+	set.Each("remote/", func(item *agentpb.Item) {
 		if v := in.vpcs[item.GetRemote().GetVpcId()]; v != nil {
 			v.Remotes = append(v.Remotes, in.remote(item.GetRemote()))
 		}
 	})
-	groups, members := map[string]*agentpb.Group{}, set.members()
-	set.each("group/", func(item *agentpb.Item) {
+	groups, members := map[string]*agentpb.Group{}, set.Members()
+	set.Each("group/", func(item *agentpb.Item) {
 		g := with(item.GetGroup(), members[item.GetGroup().GetId()])
 		groups[g.GetId()] = g
 		if v := in.vpcs[g.GetVpcId()]; v != nil {
 			v.Groups = append(v.Groups, in.group(g))
 		}
 	})
-	set.each("list/", func(item *agentpb.Item) { in.lists[item.GetPrefixList().GetId()] = in.list(item.GetPrefixList()) })
+	set.Each("list/", func(item *agentpb.Item) { in.lists[item.GetPrefixList().GetId()] = in.list(item.GetPrefixList()) })
 	for _, v := range in.vpcs {
 		in.named(v, groups)
 	}
-	set.each("boot/", func(item *agentpb.Item) {
+	set.Each("boot/", func(item *agentpb.Item) {
 		if item.Kept && over(item.GetBoot()) {
 			return
 		}
 		for _, n := range item.GetBoot().GetInterfaces() {
-			if !boot.Served(n) || set.elsewhere(item.GetBoot(), n.Id, over) {
+			if !boot.Served(n) || onAnotherHost(set, item.GetBoot(), n.Id, over) {
 				continue
 			}
 			if v := in.vpcs[n.VpcId]; v != nil {
@@ -69,7 +70,7 @@ func networkInput(set *assignments, prefix string, pool netip.Prefix, over func(
 			}
 		}
 	})
-	set.each("nat/", func(item *agentpb.Item) {
+	set.Each("nat/", func(item *agentpb.Item) {
 		n := item.GetNat().GetInterface()
 		if item.GetNat().GetDeleted() {
 			return
@@ -248,6 +249,35 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 		} else {
 			out.Ingress = append(out.Ingress, rule)
 		}
+	}
+	return out
+}
+
+// with returns a group with further members.
+func with(g *agentpb.Group, members []string) *agentpb.Group {
+	if len(members) == 0 {
+		return g
+	}
+	out := proto.CloneOf(g)
+	out.Members = append(out.Members, members...)
+	slices.Sort(out.Members)
+	out.Members = slices.Compact(out.Members)
+	return out
+}
+
+// onAnotherHost reports whether the interface of a boot is on another host: the guest has not
+// come yet, or has gone.
+func onAnotherHost(a *assigned.Set, b *agentpb.Boot, eni string, over func(*agentpb.Boot) bool) bool {
+	if b.From != nil {
+		return true
+	}
+	return over(b) && a.Item("remote/"+eni) != nil
+}
+
+// members returns the addresses of the cluster's hosts and servers.
+func (r *reader) members(m *agentpb.Members) (out []netip.Addr) {
+	for _, a := range m.GetAddresses() {
+		out = append(out, r.addr("members", a))
 	}
 	return out
 }

@@ -1,8 +1,9 @@
-package agent
+package hostnet
 
 import (
 	"fmt"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -10,7 +11,6 @@ import (
 // planner plans the network of views of the set.
 type planner struct {
 	cfg  *Config
-	over func(*agentpb.Boot) bool
 	last situation
 }
 
@@ -31,18 +31,18 @@ type planned struct {
 type step struct{ was, is, all *planned }
 
 // next plans a view. Whoever does not put that into force has the next view be of the whole.
-func (p *planner) next(v view, around surroundings) (out step, err error) {
+func (p *planner) next(v assigned.View, around surroundings) (out step, err error) {
 	now := situation{around, map[string]bool{}}
-	if v.is != nil {
-		if out.was, err = p.plan(v.was, p.last); err != nil {
+	if v.Is != nil {
+		if out.was, err = p.plan(v.Was, p.last); err != nil {
 			return out, err
 		}
-		if out.is, err = p.plan(v.is, now); err != nil {
+		if out.is, err = p.plan(v.Is, now); err != nil {
 			return out, err
 		}
 	}
-	if v.all != nil {
-		if out.all, err = p.plan(v.all, now); err != nil {
+	if v.All != nil {
+		if out.all, err = p.plan(v.All, now); err != nil {
 			return out, err
 		}
 	}
@@ -50,12 +50,12 @@ func (p *planner) next(v view, around surroundings) (out step, err error) {
 	return out, nil
 }
 
-func (p *planner) plan(set *assignments, s situation) (*planned, error) {
+func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out := new(planned)
 	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, func(b *agentpb.Boot) bool {
 		key := fmt.Sprint(b.GetInstanceId(), " ", b.GetEpoch())
 		if _, known := s.ended[key]; !known {
-			s.ended[key] = p.over(b)
+			s.ended[key] = p.cfg.Over(b)
 		}
 		return s.ended[key]
 	})
@@ -71,6 +71,18 @@ func (p *planner) plan(set *assignments, s situation) (*planned, error) {
 	if out.desired, err = plan.Build(out.input); err != nil {
 		return nil, err
 	}
-	out.desired.Host.KeepLinks = append(out.desired.Host.KeepLinks, coming(set, p.cfg.Prefix)...)
+	out.desired.Host.KeepLinks = append(out.desired.Host.KeepLinks, incomingTaps(set, p.cfg.Prefix)...)
 	return out, nil
+}
+
+// incomingTaps names the taps of guests that are migrating here: QEMU has them open before their interfaces are planned.
+func incomingTaps(set *assigned.Set, prefix string) (taps []string) {
+	set.Each("boot/", func(i *agentpb.Item) {
+		if b := i.GetBoot(); b.From != nil {
+			for _, n := range b.Interfaces {
+				taps = append(taps, plan.TapName(prefix, n.Id))
+			}
+		}
+	})
+	return taps
 }

@@ -1,4 +1,4 @@
-package agent
+package hostnet
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/flowlog"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -18,12 +19,12 @@ import (
 const lookAtFlows = 5 * time.Second
 
 // flowLogs are the flow logs of each VPC, with the interfaces here that they are about.
-func flowLogs(set *assignments) map[string][]flowlog.Log {
+func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 	out := map[string][]flowlog.Log{}
-	set.each("flowlog/", func(item *agentpb.Item) {
+	set.Each("flowlog/", func(item *agentpb.Item) {
 		f := item.GetFlowLog()
 		byVPC := map[string][]flowlog.Interface{}
-		set.each("boot/", func(item *agentpb.Item) {
+		set.Each("boot/", func(item *agentpb.Item) {
 			b := item.GetBoot()
 			for _, n := range b.GetInterfaces() {
 				if f.Resource == n.Id || f.Resource == n.SubnetId || f.Resource == n.VpcId {
@@ -41,7 +42,7 @@ func flowLogs(set *assignments) map[string][]flowlog.Log {
 	return out
 }
 
-func loggedInterface(set *assignments, b *agentpb.Boot, n *agentpb.Interface) flowlog.Interface {
+func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) flowlog.Interface {
 	m := b.GetMetadata()
 	i := flowlog.Interface{ID: n.Id, Account: m.GetAccount(), VPC: n.VpcId, Subnet: n.SubnetId, Instance: b.InstanceId, Region: m.GetRegion(), ZoneID: m.GetZoneId()}
 	add := func(s string) {
@@ -56,7 +57,7 @@ func loggedInterface(set *assignments, b *agentpb.Boot, n *agentpb.Interface) fl
 	for _, s := range n.Secondary {
 		add(s.PrivateIp)
 	}
-	for _, c := range set.vpc(n.VpcId).GetCidrs() {
+	for _, c := range set.VPC(n.VpcId).GetCidrs() {
 		if p, err := netip.ParsePrefix(c); err == nil {
 			i.VPCs = append(i.VPCs, p)
 		}
@@ -66,26 +67,26 @@ func loggedInterface(set *assignments, b *agentpb.Boot, n *agentpb.Interface) fl
 
 // logFlows writes a VPC's flow logs until ctx ends. What was gathered by then is written
 // too: the agent that comes next begins with what flows then.
-func (n *hostNetwork) logFlows(ctx context.Context, vpcID string) error {
+func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 	var mu sync.Mutex // of r
 	r := flowlog.NewRecorder()
 	look := func(all bool) error {
 		flows, err := n.kernel.FlowTable(vpcID)
 		mu.Lock()
 		now := time.Now()
-		r.Set(flowLogs(n.a.set)[vpcID], now)
+		r.Set(flowLogs(n.cfg.Set)[vpcID], now)
 		if err == nil {
 			r.Look(flows, now)
 		}
 		files := r.Roll(now, all)
 		mu.Unlock()
 		for _, f := range files {
-			if err := f.Write(filepath.Join(n.a.cfg.DataDir, "flow-logs")); err != nil {
-				n.a.cfg.Log.Error("flow records are lost", "vpc_id", vpcID, "err", err)
+			if err := f.Write(filepath.Join(n.cfg.DataDir, "flow-logs")); err != nil {
+				n.cfg.Log.Error("flow records are lost", "vpc_id", vpcID, "err", err)
 			}
-			if n.a.cfg.GuestMetrics && n.a.set.item("flowlog/"+f.Log).GetFlowLog().GetToGroup() {
+			if n.cfg.Set.Item("flowlog/" + f.Log).GetFlowLog().GetToGroup() {
 				for some := range slices.Chunk(f.Lines, 5000) {
-					n.a.measured.put(&agentpb.Measurement{Of: f.Interface, FlowLog: f.Log, AtUnixMilli: now.UnixMilli(), Lines: some})
+					n.cfg.Measured(&agentpb.Measurement{Of: f.Interface, FlowLog: f.Log, AtUnixMilli: now.UnixMilli(), Lines: some})
 				}
 			}
 		}
@@ -113,7 +114,7 @@ func (n *hostNetwork) logFlows(ctx context.Context, vpcID string) error {
 		case <-ctx.Done():
 		case <-tick.C:
 			if err := look(false); err != nil {
-				n.a.cfg.Log.Warn("flows are not read", "vpc_id", vpcID, "err", err)
+				n.cfg.Log.Warn("flows are not read", "vpc_id", vpcID, "err", err)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"crypto/sha256"

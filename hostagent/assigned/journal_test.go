@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"fmt"
@@ -36,11 +36,11 @@ func TestUpdatesAddUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		run++
 		path := filepath.Join(dir, fmt.Sprint(run), "assignments")
-		a := &assignments{path: path}
+		a := &Set{opts: Options{Path: path}}
 		if err := a.load(); err != nil {
 			t.Fatal(err)
 		}
-		defer a.close()
+		defer a.Close()
 		want := map[string]*agentpb.Item{}
 		for seq := range uint64(rapid.IntRange(1, 12).Draw(t, "updates")) {
 			u := &agentpb.Update{Seq: seq + 1, Complete: seq == 0 || rapid.IntRange(0, 9).Draw(t, "complete") == 0}
@@ -66,7 +66,7 @@ func TestUpdatesAddUp(t *testing.T) {
 					delete(want, key)
 				}
 			}
-			changed, err := a.apply(u)
+			changed, err := a.Apply(u)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -75,14 +75,14 @@ func TestUpdatesAddUp(t *testing.T) {
 					t.Fatalf("%s was\n%v\nis\n%v\nand changed are %q", key, before[key], want[key], changed)
 				}
 			}
-			again := &assignments{path: path}
+			again := &Set{opts: Options{Path: path}}
 			if err := again.load(); err != nil {
 				t.Fatal(err)
 			}
-			if !sameItems(a.all(), want) || !sameItems(again.all(), want) {
-				t.Fatalf("after update %d the host has\n%v\nits next agent\n%v\nand both should have\n%v", u.Seq, a.all(), again.all(), want)
+			if !sameItems(a.All(), want) || !sameItems(again.All(), want) {
+				t.Fatalf("after update %d the host has\n%v\nits next agent\n%v\nand both should have\n%v", u.Seq, a.All(), again.All(), want)
 			}
-			found := a.index().byAddress["vpc-1/10.0.0.9"] != nil
+			found := a.Index().ByAddress["vpc-1/10.0.0.9"] != nil
 			if has := slices.ContainsFunc(slices.Collect(maps.Keys(want)), func(k string) bool { return k[0] == 'b' }); found != has {
 				t.Fatalf("a boot is found by its address: %v, want %v", found, has)
 			}
@@ -94,7 +94,7 @@ func TestUpdatesAddUp(t *testing.T) {
 // off there, or changed before, is not taken for whole.
 func TestOneMoreNeighbour(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "assignments")
-	a := &assignments{path: path}
+	a := &Set{opts: Options{Path: path}}
 	if err := a.load(); err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func TestOneMoreNeighbour(t *testing.T) {
 	for n := range 5000 {
 		u.Put = append(u.Put, neighbour(fmt.Sprintf("eni-%05d", n), n%250))
 	}
-	if _, err := a.apply(u); err != nil {
+	if _, err := a.Apply(u); err != nil {
 		t.Fatal(err)
 	}
 	whole, err := os.ReadFile(path)
@@ -110,19 +110,19 @@ func TestOneMoreNeighbour(t *testing.T) {
 		t.Fatal(err)
 	}
 	for seq := range uint64(3) {
-		if _, err := a.apply(&agentpb.Update{Seq: seq + 2, Put: []*agentpb.Item{neighbour(fmt.Sprint("eni-more-", seq), 1)}}); err != nil {
+		if _, err := a.Apply(&agentpb.Update{Seq: seq + 2, Put: []*agentpb.Item{neighbour(fmt.Sprint("eni-more-", seq), 1)}}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if now, _ := os.ReadFile(path); string(now) != string(whole) {
 		t.Error("the whole set was written again")
 	}
-	if _, come, now, all := a.names("vpc-1", 0); len(come) != 5003 || !all {
+	if _, come, now, all := a.Names("vpc-1", 0); len(come) != 5003 || !all {
 		t.Errorf("the VPC has %d names", len(come))
-	} else if gone, come, _, all := a.names("vpc-1", now-2); len(gone) != 0 || len(come) != 2 || all {
+	} else if gone, come, _, all := a.Names("vpc-1", now-2); len(gone) != 0 || len(come) != 2 || all {
 		t.Errorf("of the last two changes it has %v and %v", gone, come)
 	}
-	if n := len(a.members()["sg-1"]); n != 5003 {
+	if n := len(a.Members()["sg-1"]); n != 5003 {
 		t.Errorf("the group has %d members", n)
 	}
 	log, err := os.ReadFile(journalOf(path))
@@ -133,7 +133,7 @@ func TestOneMoreNeighbour(t *testing.T) {
 		if err := os.WriteFile(journalOf(path), log, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		next := &assignments{path: path}
+		next := &Set{opts: Options{Path: path}}
 		err := next.load()
 		return len(next.nics) - 5000, err
 	}

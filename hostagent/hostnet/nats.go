@@ -1,17 +1,10 @@
-package agent
+package hostnet
 
 import "github.com/micacloud/mica/proto/agentpb"
 
-// nats are the assigned NAT gateways, those that are to go included.
-func (a *assignments) nats() (out []*agentpb.NATGateway) {
-	a.each("nat/", func(i *agentpb.Item) { out = append(out, i.GetNat()) })
-	return out
-}
-
-// tellNATs reports which NAT gateways are as assigned, once the network was applied: of what is
+// NATStatuses says which NAT gateways are as assigned, once the network was applied: of what is
 // not so yet, nothing is said.
-func (a *Agent) tellNATs(nats []*agentpb.NATGateway, state func(vpc, eni string) (works, gone bool)) {
-	var out []*agentpb.NATStatus
+func NATStatuses(nats []*agentpb.NATGateway, state func(vpc, eni string) (works, gone bool)) (out []*agentpb.NATStatus) {
 	for _, n := range nats {
 		works, gone := state(n.GetInterface().GetVpcId(), n.GetInterface().GetId())
 		switch {
@@ -21,5 +14,5 @@ func (a *Agent) tellNATs(nats []*agentpb.NATGateway, state func(vpc, eni string)
 			out = append(out, &agentpb.NATStatus{Id: n.GetId(), State: agentpb.NATStatus_WORKS})
 		}
 	}
-	a.reports.nat(out)
+	return out
 }

@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"bytes"
@@ -21,12 +21,12 @@ func TestUserDataIsSealed(t *testing.T) {
 		out.GetBoot().Metadata = &agentpb.Metadata{UserData: []byte(data)}
 		return out
 	}
-	a := &assignments{path: filepath.Join(dir, "assignments"), keys: keys}
+	a := &Set{opts: Options{Path: filepath.Join(dir, "assignments"), Keys: keys}}
 	for _, u := range []*agentpb.Update{
 		{Complete: true, Seq: 1, Put: []*agentpb.Item{item(1, "planted-one")}},
 		{Seq: 2, Put: []*agentpb.Item{item(2, "planted-two")}},
 	} {
-		if _, err := a.apply(u); err != nil {
+		if _, err := a.Apply(u); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -39,19 +39,19 @@ func TestUserDataIsSealed(t *testing.T) {
 			t.Errorf("%s has the user data, %v", f.Name(), err)
 		}
 	}
-	again := &assignments{path: a.path, keys: keys}
-	if err := again.load(); err != nil || string(again.boot(instance).GetMetadata().GetUserData()) != "planted-two" {
-		t.Errorf("read back: %v, %v", again.boot(instance), err)
+	again := &Set{opts: Options{Path: a.opts.Path, Keys: keys}}
+	if err := again.load(); err != nil || string(again.Boot(instance).GetMetadata().GetUserData()) != "planted-two" {
+		t.Errorf("read back: %v, %v", again.Boot(instance), err)
 	}
-	if err := (&assignments{path: a.path, keys: seal.New()}).load(); err == nil {
+	if err := (&Set{opts: Options{Path: a.opts.Path, Keys: seal.New()}}).load(); err == nil {
 		t.Error("another key opens it")
 	}
-	plain := &assignments{path: filepath.Join(dir, "plain")}
-	if _, err := plain.apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{item(1, "planted")}}); err != nil {
+	plain := &Set{opts: Options{Path: filepath.Join(dir, "plain")}}
+	if _, err := plain.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{item(1, "planted")}}); err != nil {
 		t.Fatal(err)
 	}
-	again = &assignments{path: plain.path, keys: keys}
-	if err := again.load(); err != nil || string(again.boot(instance).GetMetadata().GetUserData()) != "planted" {
+	again = &Set{opts: Options{Path: plain.opts.Path, Keys: keys}}
+	if err := again.load(); err != nil || string(again.Boot(instance).GetMetadata().GetUserData()) != "planted" {
 		t.Errorf("of before there was a key: %v", err)
 	}
 }

@@ -1,14 +1,14 @@
-package agent
+package hostnet
 
 import (
 	"fmt"
 	"net/netip"
-	"path/filepath"
 	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -65,25 +65,35 @@ func elsewhere(n, address, host int) *agentpb.Item {
 	}}}
 }
 
-func sharePlanner(t testing.TB) (*assignments, *planner) {
-	a := &assignments{path: filepath.Join(t.TempDir(), "assignments")}
-	if err := a.load(); err != nil {
+func newSet(t testing.TB) *assigned.Set {
+	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir())})
+	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(a.close)
-	return a, &planner{cfg: &Config{Prefix: "t", PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Underlay: netip.MustParseAddr("192.168.7.1")}, over: func(*agentpb.Boot) bool { return false }}
+	t.Cleanup(a.Close)
+	return a
 }
 
-func update(t testing.TB, a *assignments, u *agentpb.Update) {
+func appended(a *assigned.Set) int64 {
+	_, n := a.Cost()
+	return n
+}
+
+func sharePlanner(t testing.TB) (*assigned.Set, *planner) {
+	a := newSet(t)
+	return a, &planner{cfg: &Config{Prefix: "t", Over: func(*agentpb.Boot) bool { return false }, Settings: Settings{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Underlay: netip.MustParseAddr("192.168.7.1")}}}
+}
+
+func update(t testing.TB, a *assigned.Set, u *agentpb.Update) {
 	t.Helper()
-	u.Seq = a.seq + 1
-	if _, err := a.apply(u); err != nil {
+	u.Seq = a.Revision()
+	if _, err := a.Apply(u); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // full fills a set with a VPC of n members on ten hosts, beside the two guests here.
-func full(t testing.TB, a *assignments, n int) {
+func full(t testing.TB, a *assigned.Set, n int) {
 	u := &agentpb.Update{Complete: true, Put: append(fabric(), member(0, 1, 0), member(1, 2, 1))}
 	for i := 2; i < n+2; i++ {
 		u.Put = append(u.Put, member(i, i+1, i%2), elsewhere(i, i+1, i%10))
@@ -98,7 +108,7 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 	for _, n := range []int{100, 5000} {
 		a, p := sharePlanner(t)
 		full(t, a, n)
-		if s, err := p.next(a.look(true), surroundings{}); err != nil || s.all == nil || s.is != nil {
+		if s, err := p.next(a.Look(true), surroundings{}); err != nil || s.all == nil || s.is != nil {
 			t.Fatalf("the first plan is %+v, %v", s, err)
 		}
 		for _, c := range []struct {
@@ -111,15 +121,16 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 			{"a route comes", &agentpb.Update{Put: fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(7)})[:1]}},
 			{"a guest comes here", &agentpb.Update{Put: []*agentpb.Item{member(n+6, n+9, 0), guestHere(n+6, n+9, "100.127.0.5")}}},
 		} {
-			before := a.read.Load()
+			before, _ := a.Cost()
 			update(t, a, c.u)
-			s, err := p.next(a.look(false), surroundings{})
+			s, err := p.next(a.Look(false), surroundings{})
 			if err != nil || s.all != nil || !plan.SameShape(s.was.desired, s.is.desired) {
 				t.Fatalf("%s: the whole VPC of %d was planned again, %v", c.what, n, err)
 			}
-			read[c.what] = append(read[c.what], a.read.Load()-before)
+			after, _ := a.Cost()
+			read[c.what] = append(read[c.what], after-before)
 		}
-		if log, most := a.journal.size, int64(4<<10); log > most {
+		if log, most := appended(a), int64(4<<10); log > most {
 			t.Errorf("five changes took %d bytes on disk, more than %d", log, most)
 		}
 	}
@@ -137,7 +148,7 @@ func TestDifferencesAddUp(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		a, p := sharePlanner(t)
 		full(t, a, 12)
-		s, err := p.next(a.look(true), surroundings{})
+		s, err := p.next(a.Look(true), surroundings{})
 		if err != nil {
 			rt.Fatal(err)
 		}
@@ -163,7 +174,7 @@ func TestDifferencesAddUp(t *testing.T) {
 					put = fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(n)})[:1]
 				default:
 					for _, key := range []string{"nic/" + eniOf(n), "remote/" + eniOf(n), fmt.Sprintf("boot/i-%017x", n)} {
-						if a.item(key) != nil && !slices.Contains(u.Del, key) {
+						if a.Item(key) != nil && !slices.Contains(u.Del, key) {
 							u.Del = append(u.Del, key)
 						}
 					}
@@ -178,7 +189,7 @@ func TestDifferencesAddUp(t *testing.T) {
 				return slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool { return i.Key == key })
 			})
 			update(t, a, u)
-			s, err := p.next(a.look(true), surroundings{})
+			s, err := p.next(a.Look(true), surroundings{})
 			if err != nil {
 				rt.Fatal(err)
 			}

@@ -1,7 +1,10 @@
-package agent
+package hostnet
 
 import (
 	"net/netip"
+	"os"
+	"regexp"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/netplane/kernel"
@@ -29,7 +32,7 @@ func (s surroundings) describe(input *plan.Host, c *Config) {
 
 // lookAround is for each plan. The host's routes are as many as its public addresses, so they are not gone through at each launch: a VPN that comes or
 // goes is noticed when the kernel is compared with the plan as a whole.
-func (n *hostNetwork) lookAround() error {
+func (n *Network) lookAround() error {
 	if time.Since(n.around.looked) <= resyncNetwork/2 {
 		return nil
 	}
@@ -37,17 +40,55 @@ func (n *hostNetwork) lookAround() error {
 	if err != nil {
 		return err
 	}
-	s := surroundings{looked: time.Now(), uplinks: uplinks, address: address, poolLink: n.around.poolLink, storage: n.a.cfg.storage()}
-	if n.a.cfg.PoolOnLAN {
-		link, err := kernel.LinkOf(n.a.cfg.PublicPool)
+	s := surroundings{looked: time.Now(), uplinks: uplinks, address: address, poolLink: n.around.poolLink, storage: n.cfg.storage()}
+	if n.cfg.PoolOnLAN {
+		link, err := kernel.LinkOf(n.cfg.PublicPool)
 		if err == nil {
 			s.poolLink = link
 		} else if s.poolLink == "" && n.around.looked.IsZero() { // else it was there, and comes back
-			n.a.cfg.Log.Warn("neighbours do not reach public addresses", "err", err)
+			n.cfg.Log.Warn("neighbours do not reach public addresses", "err", err)
 		}
 	}
 	locks, _ := kernel.LocksPorts() // what is not known is done by rules
 	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
 	n.around = s
 	return nil
+}
+
+var ipv4 = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
+
+// storageServers are the machines that have a folder, if it is on theirs: what the mount names of
+// them. mounts is /proc/self/mountinfo.
+func storageServers(mounts, folder string) (out []netip.Addr) {
+	best, on := -1, ""
+	for line := range strings.Lines(mounts) {
+		place, what, _ := strings.Cut(line, " - ") // the type, the source, and options follow
+		f := strings.Fields(place)
+		if len(f) < 5 {
+			continue
+		}
+		if at := strings.TrimSuffix(f[4], "/"); len(at) >= best && strings.HasPrefix(folder+"/", at+"/") { // the last one is on top
+			best, on = len(at), what
+		}
+	}
+	for _, s := range ipv4.FindAllString(on, -1) {
+		if a, err := netip.ParseAddr(s); err == nil && a.IsGlobalUnicast() {
+			out = append(out, a)
+		}
+	}
+	return out
+}
+
+// storage are the servers of this host's images, volumes and data.
+func (c *Config) storage() (out []netip.Addr) {
+	mounts, err := os.ReadFile("/proc/self/mountinfo")
+	if err != nil {
+		return nil
+	}
+	for _, folder := range []string{c.DataDir, c.StorageDir} {
+		if folder != "" { // which is not looked at: its server may hang
+			out = append(out, storageServers(string(mounts), folder)...)
+		}
+	}
+	return out
 }

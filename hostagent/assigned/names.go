@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"google.golang.org/protobuf/proto"
@@ -29,8 +29,8 @@ func (r *renamed) changed(was, is *agentpb.Item) {
 
 func (r *renamed) forget() { r.first, r.log = r.first+uint64(len(r.log))+1, nil }
 
-// names implements dns.VPCs' Names: what of interfaces' names is to be found in a VPC.
-func (a *assignments) names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
+// Names implements dns.VPCs' Names: what of interfaces' names is to be found in a VPC.
+func (a *Set) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	v := a.items["vpc/"+vpcID].GetVpc()
@@ -71,17 +71,17 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 	return out
 }
 
-// withNames returns a VPC with the names of its interfaces on this host, for DHCP.
-func (a *assignments) withNames(id string) *agentpb.VPC {
-	v := a.vpc(id)
+// WithNames returns a VPC with the names of its interfaces on this host, for DHCP.
+func (a *Set) WithNames(id string) *agentpb.VPC {
+	v := a.VPC(id)
 	if !v.GetFlat() {
 		return v
 	}
 	out := proto.CloneOf(v)
-	for _, b := range a.index().byVPC[id] {
+	for _, b := range a.Index().ByVPC[id] {
 		for _, n := range b.Interfaces {
 			if n.VpcId == id {
-				out.Names = append(out.Names, namesIn(v, a.item("nic/"+n.Id).GetNeighbour())...)
+				out.Names = append(out.Names, namesIn(v, a.Item("nic/"+n.Id).GetNeighbour())...)
 			}
 		}
 	}

@@ -1,8 +1,7 @@
-package agent
+package hostnet
 
 import (
 	"net/netip"
-	"path/filepath"
 	"testing"
 
 	"github.com/micacloud/mica/netplane/plan"
@@ -12,10 +11,7 @@ import (
 // An address that moves from one guest to another is nobody's until the kernel has it so: its
 // old owner can send from it until then, and would read what is the new one's.
 func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
-	a := &assignments{path: filepath.Join(t.TempDir(), "assignments")}
-	if err := a.load(); err != nil {
-		t.Fatal(err)
-	}
+	a := newSet(t)
 	h := holders{guests: guests{a}}
 	assign := func(seq uint64, owner string) {
 		t.Helper()
@@ -33,7 +29,7 @@ func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
 				InstanceId: id, Interfaces: []*agentpb.Interface{n}, Metadata: &agentpb.Metadata{Interfaces: []*agentpb.InterfaceMeta{meta}},
 			}}})
 		}
-		if _, err := a.apply(u); err != nil {
+		if _, err := a.Apply(u); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -45,7 +41,7 @@ func TestAMovedAddressIsNobodysForAWhile(t *testing.T) {
 			}
 		}
 	}
-	applied := func(ok bool) { h.inForce([]plan.VPC{{ID: "vpc-1"}}, a.index(), func(string) bool { return ok }) }
+	applied := func(ok bool) { h.inForce([]plan.VPC{{ID: "vpc-1"}}, a.Index(), func(string) bool { return ok }) }
 	assign(1, "i-1")
 	want("the kernel has no network yet", "", "")
 	applied(true)

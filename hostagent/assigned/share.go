@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"maps"
@@ -96,36 +96,36 @@ func (s *shares) changed(key string, was, is *agentpb.Item) {
 	s.enter(key, is)
 }
 
-// view is what the network is to be made of: a share of the set from before and after the changes since the last
+// View is what the network is to be made of: a share of the set from before and after the changes since the last
 // view, nil where only the whole tells them, and the whole, nil if it was not asked for.
-type view struct {
-	was, is, all *assignments
-	rev          uint64
-	found        *index // of this host's boots
+type View struct {
+	Was, Is, All *Set
+	Rev          uint64
+	Found        *Index // of this host's boots
 }
 
-// some is what there is of the set as it is now.
-func (v view) some() *assignments {
-	if v.all != nil {
-		return v.all
+// Current is what there is of the set as it is now.
+func (v View) Current() *Set {
+	if v.All != nil {
+		return v.All
 	}
-	return v.is
+	return v.Is
 }
 
-// look returns the next view. Shares follow on the one before, so whoever did not make the network of that calls
-// unshare. The whole comes unasked where there is no share.
-func (a *assignments) look(whole bool) view {
+// Look returns the next view. Shares follow on the one before, so whoever did not make the network of that calls
+// Unshare. The whole comes unasked where there is no share.
+func (a *Set) Look(whole bool) View {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.found == nil {
 		a.found = newIndex(a.items)
 	}
-	v := view{rev: a.rev, found: a.found}
+	v := View{Rev: a.rev, Found: a.found}
 	if s := a.shares; s != nil && (len(s.since) < 1000 || len(s.since) < len(a.nics)/4) {
-		v.was, v.is = a.share(s)
+		v.Was, v.Is = a.share(s)
 	}
-	if whole || v.is == nil {
-		v.all = &assignments{items: a.items, nics: maps.Clone(a.nics)}
+	if whole || v.Is == nil {
+		v.All = &Set{items: a.items, nics: maps.Clone(a.nics)}
 		a.read.Add(int64(len(a.nics)))
 	}
 	if a.shares == nil {
@@ -138,16 +138,16 @@ func (a *assignments) look(whole bool) view {
 	return v
 }
 
-// unshare has the next view be of the whole.
-func (a *assignments) unshare() {
+// Unshare has the next view be of the whole.
+func (a *Set) Unshare() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.shares = nil
 }
 
 // share is what the changes concern, as it was and as it is. The caller holds mu.
-func (a *assignments) share(s *shares) (was, is *assignments) {
-	was, is = &assignments{items: s.items, nics: map[string]*agentpb.Item{}}, &assignments{items: a.items, nics: map[string]*agentpb.Item{}}
+func (a *Set) share(s *shares) (was, is *Set) {
+	was, is = &Set{items: s.items, nics: map[string]*agentpb.Item{}}, &Set{items: a.items, nics: map[string]*agentpb.Item{}}
 	keys := a.concerned(s)
 	a.read.Add(int64(len(keys)))
 	for key := range keys {
@@ -168,7 +168,7 @@ func (a *assignments) share(s *shares) (was, is *assignments) {
 
 // concerned are the interfaces that changed, those of this host and those that its routes lead to, and whoever claims
 // the same as one of them; and one more of each VPC, and of each host among them, so that neither seems to come or go.
-func (a *assignments) concerned(s *shares) map[string]bool {
+func (a *Set) concerned(s *shares) map[string]bool {
 	keys, near, next := map[string]bool{}, map[string]bool{}, []string(nil) // near: false until one is there that has not changed
 	take := func(key string) {
 		if !keys[key] {

@@ -1,4 +1,4 @@
-package agent
+package hostnet
 
 import (
 	"context"
@@ -11,13 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // inKernel is a set whose network is in this machine's kernel, with the names of a test.
-func inKernel(t testing.TB, members int) (*assignments, *planner, *kernel.Kernel) {
+func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kernel) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "iptables-save", "ebtables-save")
 	a, p := sharePlanner(t)
@@ -33,7 +34,7 @@ func inKernel(t testing.TB, members int) (*assignments, *planner, *kernel.Kernel
 		}
 	})
 	full(t, a, members)
-	s, err := p.next(a.look(true), surroundings{})
+	s, err := p.next(a.Look(true), surroundings{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,19 +57,19 @@ func TestDifferencesInTheKernel(t *testing.T) {
 		switch key := "boot/" + fmt.Sprintf("i-%017x", n); {
 		case r.IntN(4) == 0:
 			for _, key := range []string{"nic/" + eniOf(n), "remote/" + eniOf(n), key} {
-				if a.item(key) != nil {
+				if a.Item(key) != nil {
 					u.Del = append(u.Del, key)
 				}
 			}
-		case a.item(key) == nil && r.IntN(3) > 0:
+		case a.Item(key) == nil && r.IntN(3) > 0:
 			u.Put = []*agentpb.Item{member(n, n+1, r.IntN(2)), elsewhere(n, n+1, r.IntN(10))}
-		case a.item("remote/"+eniOf(n)) == nil:
+		case a.Item("remote/"+eniOf(n)) == nil:
 			u.Put = []*agentpb.Item{member(n, n+1, n%2), guestHere(n, n+1, []string{"", fmt.Sprint("198.18.99.", n+1)}[r.IntN(2)])}
 		default:
 			u.Put = fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(n)})[:1]
 		}
 		update(t, a, u)
-		s, err := p.next(a.look(true), surroundings{})
+		s, err := p.next(a.Look(true), surroundings{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -104,11 +105,11 @@ func BenchmarkOneMoreMember(b *testing.B) {
 	for _, members := range []int{200, 2000, 20000} {
 		b.Run(fmt.Sprint(members), func(b *testing.B) {
 			a, p, k := inKernel(b, members)
-			size, n := a.journal.size, members+2
+			size, n := appended(a), members+2
 			for b.Loop() {
 				n++
 				update(b, a, &agentpb.Update{Put: []*agentpb.Item{member(n, n+1, 0), elsewhere(n, n+1, n%10)}})
-				s, err := p.next(a.look(false), surroundings{})
+				s, err := p.next(a.Look(false), surroundings{})
 				if err != nil || s.all != nil {
 					b.Fatalf("the whole VPC was planned, %v", err)
 				}
@@ -116,7 +117,7 @@ func BenchmarkOneMoreMember(b *testing.B) {
 					b.Fatal(err)
 				}
 			}
-			b.ReportMetric(float64(a.journal.size-size)/float64(b.N), "saved-B/op")
+			b.ReportMetric(float64(appended(a)-size)/float64(b.N), "saved-B/op")
 		})
 	}
 }

@@ -1,9 +1,10 @@
-package agent
+package hostnet
 
 import (
 	"net/netip"
 	"sync"
 
+	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -15,15 +16,15 @@ type holders struct {
 	guests
 
 	mu   sync.Mutex
-	vpcs map[string]*index // that the kernel has in force, by VPC
+	vpcs map[string]*assigned.Index // that the kernel has in force, by VPC
 }
 
 // inForce says that the kernel has those of all planned VPCs for which applied holds as they
 // were assigned when the index was made.
-func (h *holders) inForce(planned []plan.VPC, x *index, applied func(vpcID string) bool) {
+func (h *holders) inForce(planned []plan.VPC, x *assigned.Index, applied func(vpcID string) bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	next := map[string]*index{}
+	next := map[string]*assigned.Index{}
 	for _, v := range planned {
 		if next[v.ID] = h.vpcs[v.ID]; applied(v.ID) {
 			next[v.ID] = x
@@ -38,7 +39,7 @@ func (h *holders) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
 	x := h.vpcs[vpcID]
 	h.mu.Unlock()
 	b := h.guests.Boot(vpcID, ip)
-	if x == nil || b == nil || x.byAddress[vpcID+"/"+ip.String()].GetInstanceId() != b.InstanceId {
+	if x == nil || b == nil || x.ByAddress[vpcID+"/"+ip.String()].GetInstanceId() != b.InstanceId {
 		return nil
 	}
 	return b

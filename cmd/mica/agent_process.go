@@ -21,6 +21,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
@@ -154,7 +155,11 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 	}
 	base := agent.Config{
 		Name: name, Arch: arch(), Version: version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
-		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers, TunnelPort: cfg.TunnelPort, StorageDir: cfg.StorageDir, Repository: cfg.Snapshots,
+		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
+		Settings: hostnet.Settings{
+			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
+			TunnelPort: cfg.TunnelPort, StorageDir: cfg.StorageDir,
+		},
 		Zone: cfg.HostZone, Region: cfg.HostZone[:len(cfg.HostZone)-1], Keys: l.keys,
 	}
 	if cfg.Hypervisor == "sim" {

@@ -1,4 +1,7 @@
-package agent
+// Package assigned keeps what the servers have assigned to a host: boots, volumes, VPCs, groups and
+// the rest, by key. The set is on disk before anything acts on it, and takes an update at a
+// cost that does not depend on how much else it holds.
+package assigned
 
 import (
 	"cmp"
@@ -20,20 +23,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// errGap says that an update was missed: only a new session's complete one helps.
-var errGap = errors.New("a gap in the assignments' sequence")
+// ErrGap says that an update was missed: only a new session's complete one helps.
+var ErrGap = errors.New("a gap in the assignments' sequence")
 
-// assignments is the host's set, as last sent by the servers. It is on disk before
+// Options say where and how a set is kept.
+type Options struct {
+	Path string
+	Keys Keys // nil: user data is saved as it is
+	// Runs reports whether a boot runs on this host; nil: none does.
+	Runs func(*agentpb.Boot) bool
+	// Volatile says that the set need not outlive a power cut: the host is simulated.
+	Volatile bool
+	// InPlace says that nobody goes on with a set that was replaced, as there is no network to make of it.
+	InPlace bool
+}
+
+// Set is the host's assignments, as last sent by the servers. It is on disk before
 // anything acts on it, so that a restarted agent goes on without them.
-type assignments struct {
-	path string
-	// runs reports whether a boot runs on this host; nil: none does.
-	runs func(*agentpb.Boot) bool
-	// volatile says that the set need not outlive a power cut: the host is simulated.
-	volatile bool
-	// inPlace says that nobody goes on with a set that was replaced, as there is no network to make of it.
-	inPlace bool
-	keys    Keys // nil: user data is saved as it is
+type Set struct {
+	opts Options
 
 	writing sync.Mutex // one change at a time
 	journal journal
@@ -48,7 +56,7 @@ type assignments struct {
 	renamed renamed
 	// history is what the servers knew when they sent the newest update, nil if none said so.
 	history *agentpb.History
-	found   *index // nil: nobody has asked since a boot was another
+	found   *Index // nil: nobody has asked since a boot was another
 	shares  *shares
 	read    atomic.Int64 // items of interfaces that were gone through so far
 }
@@ -58,13 +66,33 @@ func isNIC(key string) bool {
 	return strings.HasPrefix(key, "nic/") || strings.HasPrefix(key, "remote/")
 }
 
-// load reads the saved set. A damaged file is an error: acting on half a set could end
-// guests that should run.
-func (a *assignments) load() error {
+// Open reads the saved set; without a file it is empty. A damaged file is an error: acting on half a
+// set could end guests that should run.
+func Open(opts Options) (*Set, error) {
+	a := &Set{opts: opts}
+	return a, a.load()
+}
+
+// Of returns a set of these items, by key, that is in memory only and takes no updates.
+func Of(items map[string]*agentpb.Item) *Set {
+	a := new(Set)
+	a.hold(items)
+	return a
+}
+
+// Cost returns how many interfaces' items were read so far, and the bytes of updates that were appended
+// since the whole set was written. Neither is to grow with the size of a VPC.
+func (a *Set) Cost() (read, appended int64) {
+	a.writing.Lock()
+	defer a.writing.Unlock()
+	return a.read.Load(), a.journal.size
+}
+
+func (a *Set) load() error {
 	all := map[string]*agentpb.Item{}
 	a.rev = 1
 	defer func() { a.hold(all) }()
-	b, err := os.ReadFile(a.path)
+	b, err := os.ReadFile(a.opts.Path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -72,13 +100,13 @@ func (a *assignments) load() error {
 		return err
 	}
 	if len(b) < sha256.Size || sha256.Sum256(b[sha256.Size:]) != [sha256.Size]byte(b) {
-		return fmt.Errorf("%s is damaged: move it away, and the servers will send it again", a.path)
+		return fmt.Errorf("%s is damaged: move it away, and the servers will send it again", a.opts.Path)
 	}
 	var whole agentpb.Update
 	if err := proto.Unmarshal(b[sha256.Size:], &whole); err != nil {
-		return fmt.Errorf("%s: %w", a.path, err)
+		return fmt.Errorf("%s: %w", a.opts.Path, err)
 	}
-	later, err := a.journal.load(a.path, [sha256.Size]byte(b), len(b))
+	later, err := a.journal.load(a.opts.Path, [sha256.Size]byte(b), len(b))
 	if err != nil {
 		return err
 	}
@@ -98,7 +126,7 @@ func (a *assignments) load() error {
 }
 
 // hold makes items the set; the caller holds mu, or is alone.
-func (a *assignments) hold(all map[string]*agentpb.Item) {
+func (a *Set) hold(all map[string]*agentpb.Item) {
 	a.items, a.nics, a.flat, a.keeps = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
 	for key, item := range all {
 		if isNIC(key) {
@@ -112,8 +140,8 @@ func (a *assignments) hold(all map[string]*agentpb.Item) {
 	a.renamed.forget()
 }
 
-// all returns a copy of the set.
-func (a *assignments) all() map[string]*agentpb.Item {
+// All returns a copy of the set.
+func (a *Set) All() map[string]*agentpb.Item {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	out := maps.Clone(a.items)
@@ -121,35 +149,35 @@ func (a *assignments) all() map[string]*agentpb.Item {
 	return out
 }
 
-// close lets go of files. What comes after it opens them again.
-func (a *assignments) close() {
+// Close lets go of files. What comes after it opens them again.
+func (a *Set) Close() {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	a.journal.close()
 }
 
-// item returns what is under a key, nil if there is nothing.
-func (a *assignments) item(key string) *agentpb.Item {
+// Item returns what is under a key, nil if there is nothing.
+func (a *Set) Item(key string) *agentpb.Item {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return cmp.Or(a.items[key], a.nics[key])
 }
 
-// apply takes an update and returns the keys that differ now. The new set is on disk
+// Apply takes an update and returns the keys that differ now. The new set is on disk
 // when it returns.
-func (a *assignments) apply(u *agentpb.Update) ([]string, error) {
+func (a *Set) Apply(u *agentpb.Update) ([]string, error) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	a.mu.RLock()
 	if !u.Complete && u.Seq != a.seq+1 {
 		defer a.mu.RUnlock()
-		return nil, fmt.Errorf("%w: %d after %d", errGap, u.Seq, a.seq)
+		return nil, fmt.Errorf("%w: %d after %d", ErrGap, u.Seq, a.seq)
 	}
 	a.mu.RUnlock()
 	if changed, ok, err := a.advance(u); ok || err != nil {
 		return changed, err
 	}
-	had := a.all()
+	had := a.All()
 	next := map[string]*agentpb.Item{}
 	if !u.Complete {
 		next = maps.Clone(had)
@@ -167,12 +195,12 @@ func (a *assignments) apply(u *agentpb.Update) ([]string, error) {
 // advance takes an update without a look at the rest of the set: that costs what is in it, however
 // much there is besides. ok is false, and nothing was done, where more is to be looked at: after a
 // complete one, where a guest is kept, and while servers send whole VPCs.
-func (a *assignments) advance(u *agentpb.Update) (changed []string, ok bool, err error) {
+func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) {
 	if u.Complete || !a.flat || a.keeps {
 		return nil, false, nil
 	}
 	for _, key := range u.Del {
-		if b := a.items[key].GetBoot(); b != nil && a.runs != nil && a.runs(b) {
+		if b := a.items[key].GetBoot(); b != nil && a.opts.Runs != nil && a.opts.Runs(b) {
 			return nil, false, nil
 		}
 	}
@@ -180,12 +208,12 @@ func (a *assignments) advance(u *agentpb.Update) (changed []string, ok bool, err
 	if h.GetCluster() == "" {
 		h = a.history
 	}
-	if ok, err = a.journal.add(&agentpb.Update{Put: a.onDisk(u.Put), Del: u.Del, History: h}, !a.volatile); !ok {
+	if ok, err = a.journal.add(&agentpb.Update{Put: a.onDisk(u.Put), Del: u.Del, History: h}, !a.opts.Volatile); !ok {
 		return nil, false, err
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	next, copied, boots := a.items, a.inPlace, false
+	next, copied, boots := a.items, a.opts.InPlace, false
 	set := func(key string, item *agentpb.Item) {
 		had := cmp.Or(next[key], a.nics[key])
 		if had == nil && item == nil || item != nil && proto.Equal(had, item) {
@@ -224,10 +252,10 @@ func (a *assignments) advance(u *agentpb.Update) (changed []string, ok bool, err
 }
 
 // edit changes the set by a word that did not come as an update.
-func (a *assignments) edit(fn func(next, had map[string]*agentpb.Item) error) error {
+func (a *Set) edit(fn func(next, had map[string]*agentpb.Item) error) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	had := a.all()
+	had := a.All()
 	next := maps.Clone(had)
 	if err := fn(next, had); err != nil {
 		return err
@@ -238,14 +266,14 @@ func (a *assignments) edit(fn func(next, had map[string]*agentpb.Item) error) er
 
 // install makes the next set the present one, and returns the keys that differ. Without a
 // history the last one stays.
-func (a *assignments) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.History) ([]string, error) {
+func (a *Set) install(next map[string]*agentpb.Item, seq uint64, h *agentpb.History) ([]string, error) {
 	if h.GetCluster() == "" { // of a server that does not say, or that has nothing yet
 		h = a.history
 	}
 	if err := a.save(next, h); err != nil {
 		return nil, err
 	}
-	had := a.all()
+	had := a.All()
 	changed := map[string]bool{}
 	for k, v := range next {
 		if proto.Equal(v, had[k]) {
@@ -267,7 +295,7 @@ func (a *assignments) install(next map[string]*agentpb.Item, seq uint64, h *agen
 	return slices.Sorted(maps.Keys(changed)), nil
 }
 
-func (a *assignments) save(items map[string]*agentpb.Item, h *agentpb.History) error {
+func (a *Set) save(items map[string]*agentpb.Item, h *agentpb.History) error {
 	u := &agentpb.Update{History: h}
 	for _, k := range slices.Sorted(maps.Keys(items)) {
 		u.Put = append(u.Put, items[k])
@@ -278,22 +306,22 @@ func (a *assignments) save(items map[string]*agentpb.Item, h *agentpb.History) e
 		return err
 	}
 	sum := sha256.Sum256(b)
-	if err := os.MkdirAll(filepath.Dir(a.path), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Dir(a.opts.Path), 0o700); err != nil {
 		return err
 	}
 	write := atomicfile.Write
-	if a.volatile {
+	if a.opts.Volatile {
 		write = atomicfile.Replace
 	}
-	if err := write(a.path, append(sum[:], b...), 0o600); err != nil {
+	if err := write(a.opts.Path, append(sum[:], b...), 0o600); err != nil {
 		return err
 	}
-	return a.journal.begin(a.path, sum, len(b))
+	return a.journal.begin(a.opts.Path, sum, len(b))
 }
 
-// boot returns what is wanted of an instance here, nil for nothing. Of a kept guest nothing is
+// Boot returns what is wanted of an instance here, nil for nothing. Of a kept guest nothing is
 // wanted but an end that was asked for.
-func (a *assignments) boot(instance string) *agentpb.Boot {
+func (a *Set) Boot(instance string) *agentpb.Boot {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	item := a.items["boot/"+instance]
@@ -303,8 +331,8 @@ func (a *assignments) boot(instance string) *agentpb.Boot {
 	return item.GetBoot()
 }
 
-// each calls fn for every item under a prefix, in the order of keys.
-func (a *assignments) each(prefix string, fn func(*agentpb.Item)) {
+// Each calls fn for every item under a prefix, in the order of keys.
+func (a *Set) Each(prefix string, fn func(*agentpb.Item)) {
 	var found []*agentpb.Item
 	a.mu.RLock()
 	in := a.items
@@ -326,73 +354,36 @@ func (a *assignments) each(prefix string, fn func(*agentpb.Item)) {
 	}
 }
 
-func (a *assignments) vpc(id string) *agentpb.VPC {
+// VPC returns an assigned VPC, or nil.
+func (a *Set) VPC(id string) *agentpb.VPC {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.items["vpc/"+id].GetVpc()
 }
 
-// interfaces counts the items of those that are sent one by one.
-func (a *assignments) interfaces() int {
+// Interfaces counts the items of those that are sent one by one.
+func (a *Set) Interfaces() int {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return len(a.nics)
 }
 
-// revision numbers the sets that this process has had.
-func (a *assignments) revision() uint64 {
+// Revision numbers the sets that this process has had.
+func (a *Set) Revision() uint64 {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.rev
 }
 
-// index finds boots by what a guest is known by on the wire. It is made when somebody asks, once a
-// set.
-func (a *assignments) index() *index {
+// Volume returns an assigned volume, or nil.
+func (a *Set) Volume(id string) *agentpb.Volume {
 	a.mu.RLock()
-	found := a.found
-	a.mu.RUnlock()
-	if found != nil {
-		return found
-	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.found == nil {
-		a.found = newIndex(a.items)
-	}
-	return a.found
+	defer a.mu.RUnlock()
+	return a.items["volume/"+id].GetVolume()
 }
 
-// index has boots by VPC and address, by VPC and MAC, and by VPC, and the ids of interfaces by
-// VPC and address.
-type index struct {
-	byAddress, byMAC map[string]*agentpb.Boot
-	byVPC            map[string][]*agentpb.Boot
-	interfaces       map[string]string
-}
-
-func newIndex(items map[string]*agentpb.Item) *index {
-	x := &index{byAddress: map[string]*agentpb.Boot{}, byMAC: map[string]*agentpb.Boot{}, byVPC: map[string][]*agentpb.Boot{}, interfaces: map[string]string{}}
-	for _, k := range slices.Sorted(maps.Keys(items)) {
-		b := items[k].GetBoot()
-		vpcs := map[string]bool{}
-		for _, n := range b.GetMetadata().GetInterfaces() {
-			for _, a := range n.Secondary {
-				x.byAddress[n.VpcId+"/"+a.PrivateIp] = b
-			}
-		}
-		for _, n := range b.GetInterfaces() {
-			x.byAddress[n.VpcId+"/"+n.PrivateIp] = b
-			x.byMAC[n.VpcId+"/"+n.Mac] = b
-			x.interfaces[n.VpcId+"/"+n.PrivateIp] = n.Id
-			for _, a := range n.Secondary {
-				x.interfaces[n.VpcId+"/"+a.PrivateIp] = n.Id
-			}
-			if !vpcs[n.VpcId] {
-				vpcs[n.VpcId] = true
-				x.byVPC[n.VpcId] = append(x.byVPC[n.VpcId], b)
-			}
-		}
-	}
-	return x
+// NATs are the assigned NAT gateways, those that are to go included.
+func (a *Set) NATs() (out []*agentpb.NATGateway) {
+	a.Each("nat/", func(i *agentpb.Item) { out = append(out, i.GetNat()) })
+	return out
 }

@@ -1,4 +1,4 @@
-package agent
+package assigned
 
 import (
 	"bytes"
@@ -20,8 +20,8 @@ type Keys interface {
 var sealedMark = []byte("\x00mica sealed\x00")
 
 // onDisk returns items as they are saved: what is secret in them is sealed, once there is a key.
-func (a *assignments) onDisk(items []*agentpb.Item) []*agentpb.Item {
-	if a.keys == nil {
+func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
+	if a.opts.Keys == nil {
 		return items
 	}
 	out := make([]*agentpb.Item, len(items))
@@ -32,7 +32,7 @@ func (a *assignments) onDisk(items []*agentpb.Item) []*agentpb.Item {
 		}
 		out[i] = proto.CloneOf(item)
 		for _, secret := range secretsIn(out[i]) {
-			if sealed, err := a.keys.Seal(*secret, "agent/"+item.Key); err == nil {
+			if sealed, err := a.opts.Keys.Seal(*secret, "agent/"+item.Key); err == nil {
 				*secret = append(bytes.Clone(sealedMark), sealed...)
 			}
 		}
@@ -54,11 +54,11 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 }
 
 // fromDisk opens what onDisk has sealed.
-func (a *assignments) fromDisk(item *agentpb.Item) (err error) {
+func (a *Set) fromDisk(item *agentpb.Item) (err error) {
 	for _, secret := range secretsIn(item) {
-		if sealed, ok := bytes.CutPrefix(*secret, sealedMark); ok && a.keys != nil {
-			if *secret, err = a.keys.Open(sealed, "agent/"+item.Key); err != nil {
-				return fmt.Errorf("%s: %w. Without the key, move the file away: the servers send it again", a.path, err)
+		if sealed, ok := bytes.CutPrefix(*secret, sealedMark); ok && a.opts.Keys != nil {
+			if *secret, err = a.opts.Keys.Open(sealed, "agent/"+item.Key); err != nil {
+				return fmt.Errorf("%s: %w. Without the key, move the file away: the servers send it again", a.opts.Path, err)
 			}
 		}
 	}

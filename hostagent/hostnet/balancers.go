@@ -1,0 +1,39 @@
+package hostnet
+
+import (
+	"context"
+	"net/netip"
+	"strings"
+
+	"github.com/micacloud/mica/hostagent/balancer"
+	"github.com/micacloud/mica/hostagent/flowlog"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// balance runs a load balancer's node until ctx ends.
+func (n *Network) balance(ctx context.Context, vpc, eni string) error {
+	id := n.cfg.Set.Item("nat/" + eni).GetNat().GetId()
+	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
+		return nil // it is started again in a moment
+	}
+	defer n.cfg.ReportNode(eni, nil)
+	return balancer.Run(ctx, balancer.Config{
+		ID: id, Dir: balancer.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log,
+		Wanted:      func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
+		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
+		SpreadUDP:   func(targets map[uint16][]netip.AddrPort) error { return n.kernel.SpreadUDP(ctx, eni, targets) },
+		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
+		Measured:    n.cfg.Measured,
+		AccessLog: func(lines []string) error {
+			return flowlog.File{Folder: "access-logs", Interface: eni, Lines: lines}.Write(n.cfg.DataDir)
+		},
+	})
+}
+
+// openToAll puts an interface into a group that allows everything. A network load balancer need not have security groups.
+func openToAll(v *plan.VPC, i *plan.Interface) {
+	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
+	i.Groups = []string{"sg-" + strings.TrimPrefix(i.ID, "eni-")}
+	v.Groups = append(v.Groups, plan.Group{ID: i.Groups[0], Members: []netip.Addr{i.PrivateIP}, Ingress: all, Egress: all})
+}
