@@ -18,7 +18,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 )
 
 // errLeftOut is the error of a bench whose other side is not on this machine.
@@ -108,7 +108,7 @@ func withBoto(ctx context.Context, fn func(*botoSide) error) error {
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "4096", "--sim-memory", "8192G", "--log-level", "warn",
 		}}
-		if err := micabin.Build(ctx, c.bin); err != nil {
+		if err := harness.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()

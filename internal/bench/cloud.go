@@ -5,10 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"io"
-	"net"
 	"net/http"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/auth"
 )
@@ -29,9 +26,8 @@ var signer = auth.Signer{AccessKey: "AKIABENCHBENCHBENCH0", Secret: "bench", Reg
 // cloud is a `mica up` of the bench's own.
 type cloud struct {
 	dir, bin, address string
-	cmd               *exec.Cmd
-	exited            chan struct{} // closed when cmd has ended
-	sim               []string      // flags of simulated hosts; nil: guests are real
+	process           *harness.Process
+	sim               []string // flags of simulated hosts; nil: guests are real
 	signer            auth.Signer
 }
 
@@ -63,7 +59,7 @@ func withCloud(ctx context.Context, fn func(*cloud) error) error {
 			return err
 		}
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer}
-		if err := micabin.Build(ctx, c.bin); err != nil {
+		if err := harness.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		// What a bench that was killed left has the same names.
@@ -90,56 +86,28 @@ func (c *cloud) flags() []string {
 	return []string{"--data-dir", c.dir + "/data", "--run-dir", c.dir + "/run", "--name-prefix", prefix}
 }
 
-func (c *cloud) up() error {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
+func (c *cloud) up() (err error) {
+	if c.address, err = harness.FreeAddress(); err != nil {
 		return err
 	}
-	c.address = l.Addr().String()
-	l.Close()
-	log, err := os.Create(c.dir + "/mica.log")
-	if err != nil {
-		return err
-	}
-	defer log.Close()
 	args := append([]string{"up", "--region", c.signer.Region, "--zones", "a", "--listen", "", "--listen-http", c.address,
 		"--root-access-key", c.signer.AccessKey, "--root-secret-key", c.signer.Secret, "--throttle=false", "--public-pool", "100.126.255.0/24"}, c.flags()...)
-	c.cmd = exec.Command(c.bin, append(args, c.sim...)...)
-	c.cmd.Stderr = log
-	if err := c.cmd.Start(); err != nil {
-		c.cmd = nil
+	if c.process, err = harness.Start(exec.Command(c.bin, append(args, c.sim...)...), c.dir+"/mica.log"); err != nil {
 		return err
 	}
-	c.exited = make(chan struct{})
-	go func() { _ = c.cmd.Wait(); close(c.exited) }()
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
-		select {
-		case <-c.exited:
-			text, _ := os.ReadFile(c.dir + "/mica.log")
-			return fmt.Errorf("mica up ended: %v\n%s", c.cmd.ProcessState, text)
-		default:
-		}
-		if resp, err := http.Get("http://" + c.address + "/readyz"); err == nil {
-			resp.Body.Close()
-			if resp.StatusCode == http.StatusOK {
-				return nil
-			}
-		}
+	return c.process.Ready(c.address, time.Minute)
+}
+
+// stop ends the process, by force if it takes long. Guests go on.
+func (c *cloud) stop() {
+	if c.process != nil {
+		_ = c.process.End(syscall.SIGINT, 20*time.Second) // it has ended in either case
 	}
-	return errors.New("mica up is not ready after a minute")
 }
 
 // down ends the cloud, its guests and its networks, whatever became of ctx.
 func (c *cloud) down() error {
-	if c.cmd != nil && c.cmd.Process != nil {
-		_ = c.cmd.Process.Signal(os.Interrupt)
-		select {
-		case <-c.exited:
-		case <-time.After(20 * time.Second):
-			_ = c.cmd.Process.Kill()
-			<-c.exited
-		}
-	}
+	c.stop()
 	if c.sim != nil { // nothing of it is on the host
 		return nil
 	}
@@ -158,30 +126,12 @@ func (c *cloud) call(ctx context.Context, out any, action string, params ...stri
 	if name, ok := strings.CutPrefix(action, "elb:"); ok {
 		signer.Service, version, action = "elasticloadbalancing", "2015-12-01", name
 	}
-	form := url.Values{"Action": {action}, "Version": {version}}
-	for i := 0; i+1 < len(params); i += 2 {
-		form.Set(params[i], params[i+1])
-	}
-	body := form.Encode()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+c.address+"/", strings.NewReader(body))
+	status, b, err := harness.Call(ctx, http.DefaultClient, signer, "http://"+c.address, harness.Form(action, version, params...))
 	if err != nil {
 		return err
 	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
-	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
-		return err
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return err
-	}
-	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s: %s: %s", action, resp.Status, b)
+	if status != http.StatusOK {
+		return fmt.Errorf("%s: %d: %s", action, status, b)
 	}
 	if out == nil {
 		return nil

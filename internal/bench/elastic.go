@@ -118,13 +118,12 @@ func idleMetrics(ctx context.Context, _ bool) (share, core float64, err error) {
 		}
 		spent := func() float64 {
 			time.Sleep(span / 2) // guests have booted, and the engine has started
-			before := ticksOfGuests(c.cmd.Process.Pid)
+			before := ticksOfGuests(c.process.Pid())
 			time.Sleep(span)
-			return float64(ticksOfGuests(c.cmd.Process.Pid)-before) / 100
+			return float64(ticksOfGuests(c.process.Pid())-before) / 100
 		}
 		with := spent()
-		_ = c.cmd.Process.Signal(os.Interrupt)
-		<-c.exited
+		c.stop()
 		defer os.Unsetenv("MICA_GUEST_METRICS")
 		if err := cmp.Or(os.Setenv("MICA_GUEST_METRICS", "false"), c.up()); err != nil {
 			return err

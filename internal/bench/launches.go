@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 )
 
 // filled is how many instances the full VPC has.
@@ -53,7 +53,7 @@ var launched = func() func(context.Context, bool) launchRates {
 // measure has two clouds of simulated hosts, each a process of its own, and launches by turns.
 func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err error) {
 	bin := filepath.Join(dir, "mica")
-	if err := micabin.Build(ctx, bin); err != nil {
+	if err := harness.Build(ctx, bin); err != nil {
 		return err
 	}
 	var clouds [2]*launcher
@@ -135,7 +135,7 @@ func ownTime() time.Duration {
 
 // processorTime is what the cloud's process has used so far.
 func (c *cloud) processorTime() time.Duration {
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.cmd.Process.Pid))
+	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.process.Pid()))
 	if err != nil {
 		return 0
 	}

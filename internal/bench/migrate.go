@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/deploy/lab"
@@ -71,7 +71,7 @@ func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
 		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2)),
 		Flags: []string{"--root-access-key", labSigner.AccessKey, "--root-secret-key", labSigner.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}
-	if err := micabin.Build(ctx, s.Binary); err != nil {
+	if err := harness.Build(ctx, s.Binary); err != nil {
 		return nil, err
 	}
 	l, err := lab.Create(filepath.Join(dir, "lab"), s, nil)

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 )
 
 // A user of five groups has ten policies of each, and a policy 20 statements.
@@ -26,7 +26,7 @@ func rights(ctx context.Context, quick bool) (ours, baseline float64, err error)
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "1024", "--sim-memory", "2048G", "--pprof", "--log-level", "warn",
 		}}
-		if err := micabin.Build(ctx, c.bin); err != nil {
+		if err := harness.Build(ctx, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()

@@ -4,13 +4,12 @@ import (
 	"context"
 	"encoding/xml"
 	"fmt"
-	"io"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -32,36 +31,18 @@ var client = &http.Client{Timeout: 40 * time.Second, Transport: &http.Transport{
 
 // Call makes a signed call of an EC2 action on a server.
 func (p *Process) Call(ctx context.Context, action string, params ...string) (string, *Failure) {
-	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
-	for i := 0; i+1 < len(params); i += 2 {
-		form.Set(params[i], params[i+1])
-	}
-	body := form.Encode()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+p.HTTP+"/", strings.NewReader(body))
-	if err != nil {
-		return "", &Failure{Text: err.Error()}
-	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
 	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "ec2"}
-	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
-		return "", &Failure{Text: err.Error()}
-	}
-	resp, err := client.Do(req)
+	status, b, err := harness.Call(ctx, client, signer, "http://"+p.HTTP, harness.Form(action, "2016-11-15", params...))
 	if err != nil {
 		return "", &Failure{Text: err.Error()}
 	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return "", &Failure{Text: err.Error()}
-	}
-	if resp.StatusCode != http.StatusOK {
+	if status != http.StatusOK {
 		var e struct {
 			Code    string `xml:"Errors>Error>Code"`
 			Message string `xml:"Errors>Error>Message"`
 		}
 		if err := xml.Unmarshal(b, &e); err != nil || e.Code == "" {
-			return "", &Failure{Text: fmt.Sprintf("%s: %s", resp.Status, b)}
+			return "", &Failure{Text: fmt.Sprintf("%s: %s", http.StatusText(status), b)}
 		}
 		return "", &Failure{Code: e.Code, Text: e.Message}
 	}

@@ -8,18 +8,16 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
-	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/testkit"
@@ -55,15 +53,14 @@ type Process struct {
 	Address string // of the cluster's port, of servers
 	bin     string // its program
 	args    []string
-	cmd     *exec.Cmd
-	exited  chan struct{}
+	running *harness.Process // nil while it is not started
 }
 
 // Start begins a cluster and waits until all of it works. Without servers there is only
 // its folder.
 func Start(t testing.TB, servers, agents int, flags ...string) *Cluster {
 	t.Helper()
-	bin, err := micabin.Shared()
+	bin, err := harness.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,7 +114,7 @@ func (c *Cluster) Settled() {
 
 func (c *Cluster) end() {
 	for _, p := range c.all {
-		if p.cmd != nil {
+		if p.running != nil {
 			p.Signal(syscall.SIGCONT)
 			p.Kill()
 		}
@@ -143,19 +140,13 @@ func (c *Cluster) Agent(name string, flags ...string) *Process {
 	return p
 }
 
-// freeAddress returns one that nobody listens on, of a port that the kernel gives nobody who
-// does not ask for it by number.
 func freeAddress(t testing.TB) string {
 	t.Helper()
-	for range 1000 {
-		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", 12_000+rand.N(20_000)))
-		if err == nil {
-			defer l.Close()
-			return l.Addr().String()
-		}
+	address, err := harness.FreeAddress()
+	if err != nil {
+		t.Fatal(err)
 	}
-	t.Fatal("no port is free")
-	return ""
+	return address
 }
 
 // Data is the process's data directory.
@@ -174,44 +165,23 @@ func (p *Process) Up(flags ...string) {
 	if err := os.MkdirAll(filepath.Join(p.c.dir, p.Name), 0o755); err != nil {
 		p.t.Fatal(err)
 	}
-	log, err := os.OpenFile(filepath.Join(p.c.dir, p.Name, "log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	var err error
+	p.running, err = harness.Start(p.command(context.Background(), slices.Concat(p.args, flags)...), p.log())
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	defer log.Close()
-	p.cmd = p.command(context.Background(), append(p.args[:len(p.args):len(p.args)], flags...)...)
-	p.cmd.Stdout, p.cmd.Stderr = log, log
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if err := p.cmd.Start(); err != nil {
-		p.t.Fatal(err)
-	}
-	p.exited = make(chan struct{})
-	go func(cmd *exec.Cmd, exited chan struct{}) {
-		_ = cmd.Wait() // how it ended is in its log
-		close(exited)
-	}(p.cmd, p.exited)
 }
 
 // Ready waits until a server takes calls.
 func (p *Process) Ready() {
 	p.t.Helper()
-	testkit.Wait(p.t, patience, p.Name+" to be ready", func() bool {
-		select {
-		case <-p.exited:
-			p.t.Fatalf("%s ended:\n%s", p.Name, p.LogTail(4000))
-		default:
-		}
-		resp, err := http.Get("http://" + p.HTTP + "/readyz")
-		if err != nil {
-			return false
-		}
-		resp.Body.Close()
-		return resp.StatusCode == http.StatusOK
-	})
+	if err := p.running.Ready(p.HTTP, patience); err != nil {
+		p.t.Fatalf("%s: %v", p.Name, err)
+	}
 }
 
 // Signal sends a signal to the process.
-func (p *Process) Signal(sig syscall.Signal) { _ = p.cmd.Process.Signal(sig) }
+func (p *Process) Signal(sig syscall.Signal) { p.running.Signal(sig) }
 
 // Kill ends the process as a power cut would.
 func (p *Process) Kill() { p.end(syscall.SIGKILL) }
@@ -226,21 +196,16 @@ func (p *Process) end(sig syscall.Signal) {
 
 // Ended waits until the process is gone.
 func (p *Process) Ended() {
-	select {
-	case <-p.exited:
-	case <-time.After(patience):
-		p.t.Errorf("%s did not end", p.Name)
-		_ = p.cmd.Process.Kill()
-		<-p.exited
+	if err := p.running.Wait(patience); err != nil {
+		p.t.Errorf("%s: %v", p.Name, err)
 	}
-	p.cmd = nil
+	p.running = nil
 }
 
+func (p *Process) log() string { return filepath.Join(p.c.dir, p.Name, "log") }
+
 // LogTail returns the end of the process's log.
-func (p *Process) LogTail(n int) string {
-	b, _ := os.ReadFile(filepath.Join(p.c.dir, p.Name, "log"))
-	return string(b[max(0, len(b)-n):])
-}
+func (p *Process) LogTail(n int) string { return harness.Tail(p.log(), n) }
 
 // ID is a server's.
 func (p *Process) ID() string {
@@ -285,7 +250,7 @@ func (c *Cluster) Token(role string, flags ...string) string {
 
 func (c *Cluster) live() *Process {
 	for i := len(c.Servers) - 1; i >= 0; i-- {
-		if c.Servers[i].cmd != nil {
+		if c.Servers[i].running != nil {
 			return c.Servers[i]
 		}
 	}
@@ -320,7 +285,7 @@ func (c *Cluster) Leader() (leader, follower *Process) {
 	c.t.Helper()
 	c.Wait("a leader", func(o *cluster.Overview) bool {
 		for _, s := range c.Servers {
-			if s.cmd == nil {
+			if s.running == nil {
 				continue
 			}
 			if s.ID() == o.Leader {

@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/pki"
@@ -28,7 +28,7 @@ import (
 
 func TestMain(m *testing.M) {
 	code := m.Run()
-	if bin, err := micabin.Shared(); err == nil {
+	if bin, err := harness.Shared(); err == nil {
 		os.RemoveAll(filepath.Dir(bin))
 	}
 	os.Exit(code)
@@ -104,7 +104,7 @@ func (l *load) check() {
 	}
 	t.Logf("%v; %v at most without an acknowledgement", counts, l.longest.Round(time.Millisecond))
 	for _, s := range l.c.Servers {
-		if s.cmd == nil {
+		if s.running == nil {
 			continue
 		}
 		have := s.KeyNames()

@@ -1,14 +1,15 @@
 package clustertest
 
 import (
+	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -18,21 +19,8 @@ func (p *Process) cloudWatch(form string) string {
 }
 
 func (p *Process) post(service, body string, header http.Header) string {
-	req, err := http.NewRequest(http.MethodPost, "http://"+p.HTTP+"/", strings.NewReader(body))
-	if err != nil {
-		return err.Error()
-	}
-	req.Header = header
 	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
-	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
-		return err.Error()
-	}
-	resp, err := client.Do(req)
-	if err != nil {
-		return err.Error()
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
+	_, b, err := harness.Post(context.Background(), client, signer, "http://"+p.HTTP, header, body)
 	return fmt.Sprint(string(b), err)
 }
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/testkit"
@@ -73,7 +73,7 @@ func TestUpgrade(t *testing.T) {
 }
 
 func upgradeFrom(t *testing.T, old string) {
-	today, err := micabin.Shared()
+	today, err := harness.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}

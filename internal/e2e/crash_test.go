@@ -149,11 +149,8 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 func (m *Mica) diesFirst(t *testing.T, id string) (died bool) {
 	t.Helper()
 	testkit.Wait(t, patience, "mica to end itself, or "+id+" to be terminated", func() bool {
-		select {
-		case <-m.exited:
-			died = true
+		if died = m.process.Exited(); died {
 			return true
-		default:
 		}
 		body, err := m.Call("DescribeInstances", "InstanceId.1", id)
 		return err == nil && strings.Contains(string(body), "<name>terminated</name>")

@@ -21,7 +21,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/internal/guestimg"
@@ -54,9 +54,7 @@ type Mica struct {
 	HTTPS   string
 	Extra   map[string]string // further environment of `mica up`
 	Keys    Keys              // who calls
-	cmd     *exec.Cmd
-	exited  chan struct{}
-	exitErr error
+	process *harness.Process  // nil while it is not started
 }
 
 // Keys are an account's root access key.
@@ -80,7 +78,7 @@ func (m *Mica) NewAccount(name string) *Mica {
 // Main runs a package's tests and removes the binary that they shared.
 func Main(m *testing.M) {
 	code := m.Run()
-	if bin, err := micabin.Shared(); err == nil {
+	if bin, err := harness.Shared(); err == nil {
 		os.RemoveAll(filepath.Dir(bin))
 	}
 	os.Exit(code)
@@ -89,7 +87,7 @@ func Main(m *testing.M) {
 // Start runs a Mica until the test ends. Whatever it has on the host goes with it.
 func Start(t testing.TB, opt Options) *Mica {
 	t.Helper()
-	bin, err := micabin.Shared()
+	bin, err := harness.Shared()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -156,12 +154,11 @@ func ownHost(t testing.TB) {
 
 func freeAddress(t testing.TB) string {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	address, err := harness.FreeAddress()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.Close()
-	return l.Addr().String()
+	return address
 }
 
 // common are the flags that every subcommand takes.
@@ -196,39 +193,17 @@ func (m *Mica) Up(flags ...string) {
 	if m.opt.Sim {
 		args = append(args, "--hypervisor", "sim")
 	}
-	log, err := os.OpenFile(filepath.Join(m.Dir, "mica.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		m.t.Fatal(err)
-	}
-	defer log.Close()
-	m.cmd = m.command(context.Background(), "up", append(args, m.libvirt()...)...)
-	m.cmd.Stdout, m.cmd.Stderr = log, log
+	cmd := m.command(context.Background(), "up", append(args, m.libvirt()...)...)
 	for k, v := range m.Extra {
-		m.cmd.Env = append(m.cmd.Env, k+"="+v)
+		cmd.Env = append(cmd.Env, k+"="+v)
 	}
-	m.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if err := m.cmd.Start(); err != nil {
+	var err error
+	if m.process, err = harness.Start(cmd, filepath.Join(m.Dir, "mica.log")); err != nil {
 		m.t.Fatal(err)
 	}
-	m.exited = make(chan struct{})
-	go func(cmd *exec.Cmd, exited chan struct{}) {
-		m.exitErr = cmd.Wait()
-		close(exited)
-	}(m.cmd, m.exited)
-	testkit.Wait(m.t, patience, "mica to be ready", func() bool {
-		select {
-		case <-m.exited:
-			m.t.Fatalf("mica ended: %v\n%s", m.exitErr, m.LogTail(6000))
-		default:
-		}
-		// The admin socket opens with the API; its answer says that all is wired.
-		resp, err := http.Get("http://" + m.HTTP + "/readyz")
-		if err != nil {
-			return false
-		}
-		resp.Body.Close()
-		return resp.StatusCode == http.StatusOK
-	})
+	if err := m.process.Ready(m.HTTP, patience); err != nil {
+		m.t.Fatal(err)
+	}
 }
 
 // Kill ends the process as a power cut would.
@@ -238,39 +213,28 @@ func (m *Mica) Kill() { m.end(syscall.SIGKILL) }
 func (m *Mica) Stop() { m.end(syscall.SIGTERM) }
 
 func (m *Mica) end(sig syscall.Signal) {
-	if m.cmd == nil {
+	if m.process == nil {
 		return
 	}
-	_ = m.cmd.Process.Signal(sig)
-	select {
-	case <-m.exited:
-	case <-time.After(patience):
-		m.t.Errorf("mica did not end within 30 s of %v", sig)
-		_ = m.cmd.Process.Kill()
-		<-m.exited
+	if err := m.process.End(sig, patience); err != nil {
+		m.t.Errorf("%v of %v", err, sig)
 	}
-	m.cmd = nil
+	m.process = nil
 }
 
 // WaitDeath waits until the process has ended by itself.
 func (m *Mica) WaitDeath() {
 	m.t.Helper()
-	select {
-	case <-m.exited:
-		m.cmd = nil
-	case <-time.After(patience):
-		m.t.Fatal("mica did not end by itself")
+	if err := m.process.Wait(patience); err != nil {
+		m.t.Fatal(err)
 	}
+	m.process = nil
 }
 
 // Call makes a signed call of an EC2 action, without the AWS CLI's start-up time, and
 // returns the answer's body. An answer that is no 200 is an error.
 func (m *Mica) Call(action string, params ...string) ([]byte, error) {
-	form := url.Values{}
-	for i := 0; i+1 < len(params); i += 2 {
-		form.Set(params[i], params[i+1])
-	}
-	status, b, err := m.Post("ec2", "2016-11-15", action, form)
+	status, b, err := m.Post("ec2", "2016-11-15", action, harness.Form(action, "", params...))
 	if err == nil && status != http.StatusOK {
 		err = fmt.Errorf("%s: %d: %s", action, status, b)
 	}
@@ -282,24 +246,9 @@ func (m *Mica) Post(service, version, action string, form url.Values) (status in
 	form = maps.Clone(form)
 	form.Set("Action", action)
 	form.Set("Version", version)
-	text := form.Encode()
-	req, err := http.NewRequest(http.MethodPost, "http://"+m.HTTP+"/", strings.NewReader(text))
-	if err != nil {
-		return 0, nil, err
-	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
 	signer := auth.Signer{AccessKey: m.Keys.Access, Secret: m.Keys.Secret, Region: Region, Service: service}
-	if err := signer.Sign(req, []byte(text), time.Now()); err != nil {
-		return 0, nil, err
-	}
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: time.Minute}
-	resp, err := client.Do(req)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer resp.Body.Close()
-	body, err = io.ReadAll(resp.Body)
-	return resp.StatusCode, body, err
+	return harness.Call(context.Background(), client, signer, "http://"+m.HTTP, form)
 }
 
 // Admin asks the admin socket, as the mica command does.
@@ -320,8 +269,7 @@ func (m *Mica) Admin(path string) ([]byte, error) {
 
 // LogTail returns the end of the log.
 func (m *Mica) LogTail(n int) string {
-	b, _ := os.ReadFile(filepath.Join(m.Dir, "mica.log"))
-	return string(b[max(0, len(b)-n):])
+	return harness.Tail(filepath.Join(m.Dir, "mica.log"), n)
 }
 
 // CLI runs a mica subcommand and returns what it printed.

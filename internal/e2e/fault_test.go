@@ -68,22 +68,11 @@ func TestFullDisk(t *testing.T) {
 	if err := os.Remove(fill); err != nil {
 		t.Fatal(err)
 	}
-	if m.ended() {
-		m.cmd = nil
+	if m.process.Exited() {
 		m.Up()
 	}
 	id := m.Run("--image-id", ami, "--instance-type", "t3.nano")
 	m.WaitConsole(id, "MICA-TINY: ready", patience)
-}
-
-// ended says whether the process has ended by itself.
-func (m *Mica) ended() bool {
-	select {
-	case <-m.exited:
-		return true
-	default:
-		return false
-	}
 }
 
 func files(t *testing.T, dir string) string {

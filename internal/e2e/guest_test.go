@@ -376,7 +376,7 @@ func (m *Mica) refusesAnother(guest string) {
 	before := ours(HostObjects(m.t))
 	for name, args := range map[string][]string{"up": {"--listen", "", "--listen-http", "127.0.0.1:0"}, "down": nil} {
 		out, err := other.command(m.t.Context(), name, append(args, m.libvirt()...)...).CombinedOutput()
-		if err == nil || !strings.Contains(string(out), fmt.Sprintf("process %d (%s up", m.cmd.Process.Pid, m.Bin)) {
+		if err == nil || !strings.Contains(string(out), fmt.Sprintf("process %d (%s up", m.process.Pid(), m.Bin)) {
 			m.t.Errorf("mica %s beside a Mica of the same names: %v\n%s", name, err, out)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"io"
 	"net/http"
 	"net/netip"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,7 +21,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/micabin"
+	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/auth"
 	"github.com/micacloud/mica/deploy/lab"
@@ -89,7 +88,7 @@ func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...
 	for _, c := range change {
 		c(&s)
 	}
-	if err := micabin.Build(context.Background(), s.Binary); err != nil {
+	if err := harness.Build(context.Background(), s.Binary); err != nil {
 		return err
 	}
 	if c.Lab, err = lab.Create(filepath.Join(dir, "lab"), s, nil); err != nil {
@@ -212,35 +211,17 @@ func (c *cluster) call(ctx context.Context, server, action string, params ...str
 	if other, name, ok := strings.Cut(action, ":"); ok {
 		service, action = other, name
 	}
-	form := url.Values{"Action": {action}, "Version": {versions[service]}}
-	for i := 0; i+1 < len(params); i += 2 {
-		form.Set(params[i], params[i+1])
-	}
 	endpoint := ""
 	for _, n := range c.Spec.Nodes() {
 		if n.Name == server {
 			endpoint = c.Spec.Endpoint(n)
 		}
 	}
-	body := form.Encode()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, endpoint+"/", strings.NewReader(body))
-	if err != nil {
-		return "", err
-	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
 	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
-	if err := signer.Sign(req, []byte(body), time.Now()); err != nil {
-		return "", err
-	}
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	resp, err := client.Do(req)
-	if err != nil {
-		return "", err
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err == nil && resp.StatusCode != http.StatusOK {
-		err = fmt.Errorf("%s: %s: %s", action, resp.Status, b)
+	status, b, err := harness.Call(ctx, client, signer, endpoint, harness.Form(action, versions[service], params...))
+	if err == nil && status != http.StatusOK {
+		err = fmt.Errorf("%s: %d %s: %s", action, status, http.StatusText(status), b)
 	}
 	return string(b), err
 }

@@ -1,5 +1,6 @@
-// Package micabin builds the program for the tests and benchmarks that start it.
-package micabin
+// Package harness builds, starts, calls and ends mica, for all tests and benchmarks that run the real
+// program. They add only what their cloud is made of: one host, several processes, or a lab.
+package harness
 
 import (
 	"context"
