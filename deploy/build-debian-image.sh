@@ -30,7 +30,7 @@ out=$(readlink -f "$(dirname "$out")")/$(basename "$out")
 work=$(mktemp -d "$out.build.XXXXXX")
 customize=$(mktemp) # where mmdebstrap's user, which is another one without root, can read it
 chmod 644 "$customize"
-trap 'trap "" INT TERM HUP; rm -rf --one-file-system "$work" "$customize"' EXIT # once begun it ends, however often it is told to
+trap 'trap "" INT TERM HUP; rm -rf --one-file-system "$work" "$customize"' EXIT # once begun it ends, however often it is signalled to
 trap 'exit 1' INT TERM HUP
 cd "$work"
 

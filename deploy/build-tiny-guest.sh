@@ -14,7 +14,7 @@ here=$(dirname "$(readlink -f "$0")")
 mkdir -p "$(dirname "$out")"
 out=$(readlink -f "$(dirname "$out")")/$(basename "$out")
 work=$(mktemp -d "$out.build.XXXXXX")
-trap 'trap "" INT TERM HUP; rm -rf "$work"' EXIT # once begun it ends, however often it is told to
+trap 'trap "" INT TERM HUP; rm -rf "$work"' EXIT # once begun it ends, however often it is signalled to
 trap 'exit 1' INT TERM HUP
 cd "$work"
 

@@ -52,7 +52,7 @@ func agentCommand() *cobra.Command {
 			case up == nil || cfg.joinsAnother(up):
 				up, err = joinHost(cmd.Context(), cfg, log, hostIDFile)
 			case cfg.Token != "" && up.WasRemoved(cmd.Context()):
-				up = joinAnew(cmd.Context(), cfg, log, up)
+				up = joinAsNewHost(cmd.Context(), cfg, log, up)
 			}
 			if err == nil {
 				err = cfg.keepHostID(up.ID())
@@ -121,10 +121,10 @@ func (c *config) isNewHost() bool {
 	return !has("member.pem") && !(has(hostIDFile) && has("assignments"))
 }
 
-// joinAnew makes a host that was removed a new one, if the token that it was given is good. If
+// joinAsNewHost makes a host that was removed a new one, if the token that it was given is good. If
 // not, which may be the token that it joined with at first, the agent runs as before: guests
 // need it.
-func joinAnew(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
+func joinAsNewHost(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
 	next, err := joinHost(ctx, cfg, log, nextIDFile)
 	if err != nil {
 		log.Error("this host was removed from the cluster, and the token that was given does not let it join again", "host_id", up.ID(), "err", err)

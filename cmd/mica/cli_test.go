@@ -67,8 +67,8 @@ func TestConfigSources(t *testing.T) {
 	}
 }
 
-// TestToolsReadTheSameConfig: what `mica up` is told of sockets and names in a file or the
-// environment, the other commands are told by it too, whatever else is in there.
+// TestToolsReadTheSameConfig: what `mica up` reads of sockets and names in a file or the
+// environment, the other commands read there too, whatever else is in there.
 func TestToolsReadTheSameConfig(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mica.yaml")
 	if err := os.WriteFile(file, []byte("region: [eu-west-1]\nrun-dir: /from-file\nname-prefix: fromfile\n"), 0o600); err != nil {

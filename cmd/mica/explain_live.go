@@ -90,7 +90,7 @@ func printFar(w io.Writer, l *adminapi.Live, prefix string) {
 		}
 		fmt.Fprintf(w, "  %-6s %-15s %s > %s\n", way, s.Link, s.Source, s.Destination)
 	}
-	if f.Host != l.Host { // else they were told above
+	if f.Host != l.Host { // else they were printed above
 		printCounters(w, f.Host, f.Counters, prefix)
 	}
 }

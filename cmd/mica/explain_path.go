@@ -19,7 +19,7 @@ func explainPathCommand() *cobra.Command {
 	var live bool
 	c := &cobra.Command{
 		Use: "path FROM TO", Short: "Whether one thing reaches another, hop by hop, with the rule that decides", Args: cobra.ExactArgs(2),
-		Long: "Whether FROM reaches TO, from the model. Both are instances by id or Name, network interfaces\n(eni-...) or internet gateways (igw-...); TO may be an address. Under each hop is the command that shows it on the host.\n\nWith --live one packet is sent in FROM's place on its host, and what the kernel did with it is told. It is a real\npacket, which TO may answer. Where model and kernel disagree, the command fails.",
+		Long: "Whether FROM reaches TO, from the model. Both are instances by id or Name, network interfaces\n(eni-...) or internet gateways (igw-...); TO may be an address. Under each hop is the command that shows it on the host.\n\nWith --live one packet is sent in FROM's place on its host, and Mica shows what the kernel did with it. It is a real\npacket, which TO may answer. Where model and kernel disagree, the command fails.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := newAdminClient(cmd)
 			if err != nil {

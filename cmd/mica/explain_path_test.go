@@ -91,7 +91,7 @@ func TestPrintLive(t *testing.T) {
 	p.Live = &adminapi.Live{Host: "h1", Header: h, Verdict: adminapi.VerdictReached, Far: &adminapi.Far{Host: "h1", Counters: []adminapi.Counter{{VPC: vpc, Table: "raw", Rule: "twice"}}}}
 	out.Reset()
 	if err := printLive(&out, p, ""); err != nil || strings.Contains(out.String(), "twice") {
-		t.Errorf("counters of one host are told twice: %v\n%s", err, out.String())
+		t.Errorf("counters of one host are printed twice: %v\n%s", err, out.String())
 	}
 	for _, tt := range []struct {
 		live adminapi.Live

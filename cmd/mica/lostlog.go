@@ -135,7 +135,7 @@ func (c *config) follow() error {
 func followCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "follow", Short: "Let this host follow a cluster that knows less than it does", Args: cobra.NoArgs,
-		Long: "Let this host follow the next server that answers, though that knows less than the host was told before. A host\n" +
+		Long: "Let this host follow the next server that answers, though that knows less than the host received before. A host\n" +
 			"refuses such servers: mostly they lost their log. Its guests run on whatever the server knows.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cfg, err := loadConfig(cmd)

@@ -38,7 +38,7 @@ func (c *config) pkiDir() string       { return filepath.Join(c.DataDir, "pki") 
 func (c *config) raftDir() string      { return filepath.Join(c.DataDir, "raft") }
 
 // settings are what all servers of a cluster have in common, by the names of the flags.
-// A host is told a part of them.
+// A host receives a part of them.
 func (c *config) settings(role pki.Role) (json.RawMessage, error) {
 	var regions []string
 	for _, r := range c.regions {
@@ -330,14 +330,14 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.cluster.HandleLeader("GET "+pathConsole, s.serveConsole)
 	s.cluster.HandleMembers("GET "+pathImages+"{digest}", s.serveImage)
 	s.admin.Through(func(h http.Handler) http.Handler { return s.importHere(s.cluster.Operator(h, answeredHere)) })
-	s.dispatch.Leader, s.dispatch.HostOf = s.place, cluster.HostOf
+	s.dispatch.Leader, s.dispatch.HostOf = s.leader, cluster.HostOf
 	s.network = s.dispatch.NewServer(grpc.Creds(cluster.Credentials()))
 	s.bg.wg.Go(func() { s.end(s.network.Serve(s.cluster.Agents())) })
 	s.bg.wg.Go(func() { s.cluster.Run(ctx) })
 }
 
-// place says which server serves agents: the leader.
-func (s *serverProcess) place() (here bool, leader string, changed <-chan struct{}) {
+// leader says which server serves agents: the leader.
+func (s *serverProcess) leader() (here bool, leader string, changed <-chan struct{}) {
 	both := s.leadership()
 	if s.node.Leader() {
 		return true, "", both

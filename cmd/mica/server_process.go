@@ -97,11 +97,11 @@ func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *config,
 		err = s.openNode(ctx)
 	}
 	if err != nil {
-		s.closeDoors()
+		s.closeListeners()
 		return nil, err
 	}
 	if err := s.assemble(ctx); err != nil {
-		s.closeDoors()
+		s.closeListeners()
 		return nil, errors.Join(err, s.node.Close())
 	}
 	return s, nil
@@ -250,7 +250,7 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 	if err := ensureRoot(tx, s.cfg.AccountID, key, secret); err != nil {
 		return err
 	}
-	if err := envelope.Tend(tx, s.keys); err != nil {
+	if err := envelope.Maintain(tx, s.keys); err != nil {
 		return err
 	}
 	for a := range store.Accounts.List(tx) {
@@ -303,7 +303,7 @@ func (s *serverProcess) listen() error {
 		}
 		l, err := listen(address)
 		if err != nil {
-			s.closeDoors()
+			s.closeListeners()
 			return err
 		}
 		s.listeners = append(s.listeners, l)
@@ -311,7 +311,7 @@ func (s *serverProcess) listen() error {
 	return nil
 }
 
-func (s *serverProcess) closeDoors() {
+func (s *serverProcess) closeListeners() {
 	for _, d := range s.listeners {
 		_ = d.Close()
 	}
@@ -487,7 +487,7 @@ func (s *serverProcess) stop() {
 	if s.fronts != nil {
 		s.fronts.stop()
 	}
-	s.closeDoors()
+	s.closeListeners()
 	if s.copying != nil {
 		s.copying.stop()
 	}

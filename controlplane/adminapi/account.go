@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// NewAccount is an account as it is asked for, and as it was made. The secret is told
+// NewAccount is an account as it is asked for, and as it was made. The secret is shown
 // here and never again.
 type NewAccount struct {
 	Name      string `json:"name"`

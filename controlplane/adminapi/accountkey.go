@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// NewKey is an account's new root key, whose secret is told here and never again, and what became of
+// NewKey is an account's new root key, whose secret is shown here and never again, and what became of
 // the keys before it.
 type NewKey struct {
 	Account   string    `json:"account"`

@@ -91,7 +91,7 @@ func (s *station) watch(p *agentpb.Probe) *agentpb.Watch {
 }
 
 // probe has a host send a packet, and the station's host watch for it. That this one does
-// not answer is no error: it is told what the first one says.
+// not answer is no error: the result is then the first one's.
 func (a *API) probe(ctx context.Context, host string, p *agentpb.Probe, s *station) (*agentpb.ProbeResult, *Far, error) {
 	send := func() (*agentpb.ProbeResult, error) {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)

@@ -61,7 +61,7 @@ func TestLiveAsksTheOtherHost(t *testing.T) {
 	}
 }
 
-// Whatever keeps the other host from watching, the source's is asked, and nobody is told
+// Whatever keeps the other host from watching, the source's is asked, and nobody hears
 // that the packet got there.
 func TestLiveWithoutTheOtherHost(t *testing.T) {
 	hosts := &prober{}

@@ -22,7 +22,7 @@ type Path struct {
 	Hosts      map[string]string
 	// NAT are the interfaces of NAT gateways, by the gateways' ids.
 	NAT map[string]string
-	// Live is what a kernel did, if it was asked.
+	// Live is what a kernel did, if a probe was sent.
 	Live *Live `json:",omitempty"`
 }
 

@@ -38,7 +38,7 @@ type Counter struct{ VPC, Table, Rule string }
 // Verdict is how a probe ended.
 type Verdict string
 
-// The verdicts. Unknown is of a packet that passed whatever was asked, and that nobody
+// The verdicts. Unknown is of a packet that passed every filter that was checked, and that nobody
 // answered: who judges it next was not asked.
 const (
 	VerdictReached Verdict = "reached"
@@ -124,7 +124,7 @@ type seen struct {
 	far      *Far // nil without next, and if nothing was sent
 }
 
-// judge makes a verdict of what kernels did, and holds the model's against it.
+// judge makes a verdict of what kernels did, and compares the model's with it.
 func judge(m model.Reachability, s seen) *Live {
 	out := &Live{Host: s.host, Header: s.header, Unsent: s.did.Unsent, Passed: s.did.Passed, Reached: s.did.Reached, Answered: s.did.Answered, Far: s.far}
 	out.Header.FromPort = int(s.did.SourcePort)

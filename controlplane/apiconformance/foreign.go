@@ -275,7 +275,7 @@ func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) 
 			}
 			listsShared := a.Name == "DescribeImages" && strings.Contains(got.Text, w.Shared)
 			if want := w.Second(a.Name, nobodys); !listsShared && words(got, form) != words(want, nobodys) {
-				t.Errorf("%s %s: another account's is told from nobody's:\n%s\n%s", a.Name, request, got.Text, want.Text)
+				t.Errorf("%s %s: another account's can be told from nobody's:\n%s\n%s", a.Name, request, got.Text, want.Text)
 			}
 			if after := w.Changes(); after != before {
 				t.Errorf("%s %s changed something: %s", a.Name, request, strings.TrimPrefix(after, before))
@@ -311,7 +311,7 @@ func (w World) place(t *testing.T) {
 	t.Fatal(last.Text)
 }
 
-// quiet holds an answer to telling nothing of the other account's but what it was asked.
+// quiet checks that an answer says nothing of the other account's except what the request named.
 func quiet(t *testing.T, asked string, got Answer, foreign map[string]bool) {
 	t.Helper()
 	for _, id := range someID.FindAllString(got.Text, -1) {

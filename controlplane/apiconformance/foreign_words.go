@@ -102,6 +102,6 @@ func (w World) sharing(t *testing.T) {
 		t.Errorf("the owner does not see whom an image is shared with: %s", got.Text)
 	}
 	if got := w.Second("DescribeImages", asked); strings.Contains(got.Text, w.Shared) {
-		t.Errorf("another account is told whom an image is shared with: %s", got.Text)
+		t.Errorf("another account learns whom an image is shared with: %s", got.Text)
 	}
 }

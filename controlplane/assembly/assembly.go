@@ -55,7 +55,7 @@ type Server struct {
 }
 
 const (
-	// lookEvery is how often controllers look at everything, whatever they were told.
+	// lookEvery is how often controllers look at everything, with or without a hint.
 	lookEvery = time.Second
 	// busEvery is how often schedules and second tries of events are looked for.
 	busEvery = time.Second

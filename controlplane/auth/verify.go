@@ -292,7 +292,7 @@ func newClaim(fields map[string]string, at, called string) (*claim, error) {
 	}, nil
 }
 
-// checkClaim holds a claim against the clock and against what must be signed. It does not
+// checkClaim checks a claim against the clock and against what must be signed. It does not
 // know the key yet.
 func (v *Verifier) checkClaim(r *http.Request, c *claim) error {
 	at, err := time.Parse(timeFormat, c.at)

@@ -1,4 +1,4 @@
-// Package autoscaling has Amazon EC2 Auto Scaling: groups that keep as many instances as they are told, from launch templates or
+// Package autoscaling has Amazon EC2 Auto Scaling: groups that keep as many instances as are wanted, from launch templates or
 // launch configurations. What a group does next is decided by package rules; Runner does it, by EC2's own actions.
 package autoscaling
 

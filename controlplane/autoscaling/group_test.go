@@ -96,7 +96,7 @@ func TestRoom(t *testing.T) {
 		}
 	}
 	if failures != 1 {
-		t.Errorf("%d failures are told", failures)
+		t.Errorf("%d failures are reported", failures)
 	}
 }
 

@@ -203,7 +203,7 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	return in
 }
 
-// try looks up all that a group's launches name, so that a mistake is told to who makes it.
+// try looks up all that a group's launches name, so that a mistake is reported to the caller who makes it.
 func (a *API) try(c *action.Call, g *model.ScalingGroup) error {
 	for _, zone := range g.Zones {
 		for _, option := range optionsOf(g) {

@@ -42,7 +42,7 @@ func TargetID(group, target string, port int) string {
 }
 
 // Register makes instances targets of a group, at the group's port. Those that are targets already
-// stay as they are, and one that is leaving comes back. It does not look at who asks, nor whether the
+// stay as they are, and one that is leaving comes back. It does not look at the caller, nor whether the
 // instances are in the group's VPC.
 func Register(tx *store.Tx, group string, instances ...string) error {
 	g := store.TargetGroups.Get(tx, group)

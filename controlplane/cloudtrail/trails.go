@@ -62,7 +62,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	if _, err := find(c, *in.Name); err == nil {
 		return nil, apierr.New("TrailAlreadyExistsException", "Trail %s already exists for customer: %s", *in.Name, c.Account)
 	}
-	if len(mine(c)) >= maxTrails {
+	if len(ownedTrails(c)) >= maxTrails {
 		return nil, apierr.New("MaximumNumberOfTrailsExceededException", "User: %s already has %d trails in %s.", c.Account, maxTrails, c.Region)
 	}
 	t := &model.Trail{
@@ -159,8 +159,8 @@ func (a *API) deleteTrail(c *action.Call, in *cloudtrail.DeleteTrailRequest) (*c
 	return nil, store.Trails.Delete(c.Tx, t.ID)
 }
 
-// mine returns the caller's trails in its region.
-func mine(c *action.Call) []*model.Trail {
+// ownedTrails returns the caller's trails in its region.
+func ownedTrails(c *action.Call) []*model.Trail {
 	return slices.Collect(store.Trails.Prefix(c, "id", trailID(c, "")))
 }
 
@@ -188,7 +188,7 @@ func (a *API) getTrail(c *action.Call, in *cloudtrail.GetTrailRequest) (*cloudtr
 
 func (a *API) describeTrails(c *action.Call, in *cloudtrail.DescribeTrailsRequest) (*cloudtrail.DescribeTrailsResponse, error) {
 	out := &cloudtrail.DescribeTrailsResponse{TrailList: []*cloudtrail.Trail{}}
-	for _, t := range mine(c) {
+	for _, t := range ownedTrails(c) {
 		if len(in.TrailNameList) == 0 || slices.Contains(in.TrailNameList, t.Name) || slices.Contains(in.TrailNameList, arn(t.Account, t.Region, t.Name)) {
 			out.TrailList = append(out.TrailList, toTrail(t))
 		}

@@ -12,7 +12,7 @@ import (
 
 // Overview is the cluster as `mica cluster status` shows it.
 type Overview struct {
-	Leader   string // none if there is no leader: then the rest is what the server that was asked found
+	Leader   string // none if there is no leader: then the rest is what the server that got the request found
 	Term     uint64
 	Commit   uint64
 	Version  store.Version
@@ -24,7 +24,7 @@ type Overview struct {
 	Servers  []Seen
 	Hosts    int
 	Up       int
-	Asked    string // the server that this was asked of
+	Asked    string // the server that got the request
 	Answered string // and the one that answered
 }
 

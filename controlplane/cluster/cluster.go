@@ -41,7 +41,7 @@ type Config struct {
 	// RemoveDeadAfter is how long a server may be silent before it is removed, if that is
 	// safe for the quorum; 0 never removes one.
 	RemoveDeadAfter time.Duration
-	// Settings is what joining servers and hosts are told of the cloud, for their role.
+	// Settings is what joining servers and hosts learn about the cloud, for their role.
 	Settings func(pki.Role) (json.RawMessage, error)
 	// Zone returns the full name of a zone that an operator named.
 	Zone func(string) (string, error)
@@ -146,7 +146,7 @@ func (c *Cluster) Run(ctx context.Context) {
 	wg.Go(func() { c.announce(ctx) })
 	wg.Go(func() { c.succeed(ctx) })
 	wg.Go(func() { c.cfg.Member.KeepFresh(ctx, c.cfg.Log, c.renewSelf) })
-	wg.Go(func() { WhileLeading(ctx, c.node.Load(), c.tend) })
+	wg.Go(func() { WhileLeading(ctx, c.node.Load(), c.reconcile) })
 	wg.Wait()
 }
 

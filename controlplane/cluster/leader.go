@@ -137,7 +137,7 @@ func (c *Cluster) Forward(ctx context.Context, call server.Forwarded) ([]byte, e
 	}
 	ctx, cancel := whileLeads(ctx, c.node.Load(), leader.ID, while)
 	defer cancel()
-	// Before there is a connection nothing can have been asked. After that, only the
+	// Before there is a connection nothing can have been sent. After that, only the
 	// leader's word is certain.
 	var asked atomic.Bool
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { asked.Store(true) }})

@@ -109,7 +109,7 @@ func FindLog(dataDir, logDir string, began func() bool) (*LogMark, error) {
 	return mark, nil
 }
 
-// MayBegin reports whether the server may begin a log, if it is told to and has none.
+// MayBegin reports whether the server may begin a log, if its flags say so and has none.
 func (m *LogMark) MayBegin() bool { return m.Log == "" && m.Awaits == "" }
 
 // readMark returns nil if there is none.

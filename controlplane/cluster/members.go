@@ -23,8 +23,8 @@ import (
 
 const pathAnnounce = "/v1/peer/announce"
 
-// tendEvery is how often the leader looks after the servers.
-const tendEvery = 500 * time.Millisecond
+// reconcileEvery is how often the leader looks after the servers.
+const reconcileEvery = 500 * time.Millisecond
 
 // PeerStatus is what a server says of itself.
 type PeerStatus struct {
@@ -56,15 +56,15 @@ type heard struct {
 	status PeerStatus
 }
 
-// tend keeps the servers in order while this one leads.
-func (c *Cluster) tend(ctx context.Context) {
+// reconcile keeps the servers in order while this one leads.
+func (c *Cluster) reconcile(ctx context.Context) {
 	c.health.mu.Lock()
 	c.health.peers = map[string]*heard{} // an earlier term's are old
 	c.health.mu.Unlock()
-	tick := time.NewTicker(tendEvery)
+	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
 	for round := 0; ; round++ {
-		if err := c.tendOnce(ctx, round); err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrNotLeader) {
+		if err := c.reconcileOnce(ctx, round); err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrNotLeader) {
 			c.cfg.Log.Warn("cannot look after the servers", "err", err)
 		}
 		select {
@@ -75,7 +75,7 @@ func (c *Cluster) tend(ctx context.Context) {
 	}
 }
 
-func (c *Cluster) tendOnce(ctx context.Context, round int) error {
+func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
 	if round%1000 == 0 {
 		alone := filepath.Join(c.cfg.DataDir, aloneFile)
 		_, marked := os.Stat(alone)
@@ -94,7 +94,7 @@ func (c *Cluster) tendOnce(ctx context.Context, round int) error {
 			return err
 		}
 	}
-	if err := c.tendAuthority(ctx); err != nil {
+	if err := c.reconcileAuthority(ctx); err != nil {
 		return err
 	}
 	n := c.node.Load()

@@ -174,7 +174,7 @@ func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, l
 			lost = fmt.Errorf("the leader, %s at %s, does not answer: %w", leader.ID, leader.Address, err)
 			again = errors.Is(err, store.ErrNotLeader) || !asked.Load() || r.Method == http.MethodGet || r.Method == http.MethodHead
 			if !again {
-				lost = fmt.Errorf("%w. It may have done what was asked: look before you ask again", lost)
+				lost = fmt.Errorf("%w. It may have done what was requested: check before you try again", lost)
 			}
 		},
 	}

@@ -11,7 +11,7 @@ import (
 // Reseal works while this server leads: what is readable in the state, as earlier versions wrote it, or sealed by a key that another
 // took the place of, it has sealed again. After that a key that no longer seals is needed for old backups alone.
 func (s *Sealer) Reseal(ctx context.Context) {
-	tick := time.NewTicker(tendEvery)
+	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
 	for done := ""; ; {
 		if now := sealing(s.Node.Stale()); now != nil && now.ID != done {

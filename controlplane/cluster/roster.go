@@ -76,7 +76,7 @@ func readRoster(dataDir string) (*join.Roster, error) {
 	return r, err
 }
 
-// roster is the newest that this server has: of its state, or what it was told before.
+// roster is the newest that this server has: of its state, or what it received before.
 func (c *Cluster) roster() *join.Roster {
 	kept, n := c.kept.Load(), c.node.Load()
 	if n == nil || newer(kept, n.Stale().Version()) {

@@ -67,7 +67,7 @@ func (s *Sealer) Await(ctx context.Context) {
 
 // Run works until ctx ends.
 func (s *Sealer) Run(ctx context.Context) {
-	tick := time.NewTicker(tendEvery)
+	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
 	for {
 		moved := s.Node.LeaderChanged()

@@ -180,8 +180,8 @@ func (c *Cluster) DropAuthority(ctx context.Context, force bool) error {
 	})
 }
 
-// tendAuthority drops the old authority when its time has come, while this server leads.
-func (c *Cluster) tendAuthority(ctx context.Context) error {
+// reconcileAuthority drops the old authority when its time has come, while this server leads.
+func (c *Cluster) reconcileAuthority(ctx context.Context) error {
 	n := c.node.Load()
 	a := underWay(n.Stale())
 	if a == nil {

@@ -113,7 +113,7 @@ func (u *Upgrader) Finish(ctx context.Context) error {
 
 // Run finishes the upgrade when its time has come, until ctx ends.
 func (u *Upgrader) Run(ctx context.Context) {
-	tick := time.NewTicker(tendEvery)
+	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
 	for {
 		if now := u.Look(); !now.Finishes.IsZero() && !time.Now().Before(now.Finishes) {

@@ -98,7 +98,7 @@ func somewhere(ctx context.Context, c *cluster, rng *rand.Rand, try func(*Node) 
 
 var errFull = errors.New("full")
 
-// fates is what callers were told about their updates.
+// fates is the answers that callers got to their updates.
 type fates struct {
 	sync.Mutex
 	of map[string]error
@@ -132,14 +132,14 @@ func (f *fates) take(c *cluster, w int, rng *rand.Rand) {
 
 const places = 2800
 
-// check compares what callers were told with what is there.
+// check compares the callers' answers with what is there.
 func (f *fates) check(t *testing.T, v store.View, total map[string]int) {
 	there := 0
 	seen := map[int64]bool{}
 	for r := range done.List(v) {
 		there++
 		if err := f.of[r.ID]; err != nil && !errors.Is(err, store.ErrUnknownOutcome) {
-			t.Errorf("%s is there, but was told %v", r.ID, err)
+			t.Errorf("%s is there, but its caller got %v", r.ID, err)
 		}
 		if seen[r.N] {
 			t.Errorf("two took place %d", r.N)
@@ -151,7 +151,7 @@ func (f *fates) check(t *testing.T, v store.View, total map[string]int) {
 		case err == nil:
 			total["ok"]++
 			if done.Get(v, id) == nil {
-				t.Errorf("%s was told success and is lost", id)
+				t.Errorf("%s was acknowledged and is lost", id)
 			}
 		case errors.Is(err, store.ErrUnknownOutcome):
 			total["unknown"]++
@@ -330,7 +330,7 @@ func TestReadIsNotFooledByOldHeartbeats(t *testing.T) {
 			for next.Update(ctx, meta, func(tx *store.Tx) error { return counters.Put(tx, &row{ID: "x", N: 2}) }) != nil {
 				time.Sleep(time.Millisecond)
 			}
-			// x is 2 now, and its writer has been told so.
+			// x is 2 now, and its writer has its answer.
 			if old.raft.VerifyLeader().Error() == nil && counters.Get(old.Stale(), "x").N == 1 {
 				fooled++
 			}

@@ -49,7 +49,7 @@ type Config struct {
 	// MaxSets and MaxBytes bound one entry. Default: 512 updates, 1 MiB.
 	MaxSets, MaxBytes int
 	// Verdict is how long callers wait to learn the fate of their updates when leadership
-	// is lost, before they are told that it is unknown. An election takes some seconds on a busy
+	// is lost, before they get the answer that it is unknown. An election takes some seconds on a busy
 	// machine, and its end tells. Default: 10 seconds.
 	Verdict time.Duration
 	// SnapshotEvery and KeepEntries say after how many entries a snapshot is taken and

@@ -246,7 +246,7 @@ func (d *failingDisk) DeleteRange(_, _ uint64) error      { return d.write() }
 func (d *failingDisk) Set(_, _ []byte) error              { return d.write() }
 func (d *failingDisk) SetUint64(_ []byte, _ uint64) error { return d.write() }
 
-// After a failed append nothing more is written, nobody is told success, and the server
+// After a failed append nothing more is written, nothing is acknowledged, and the server
 // says why it stopped.
 func TestFailedAppendStopsTheServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

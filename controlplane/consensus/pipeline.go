@@ -42,8 +42,8 @@ type batch struct {
 	*store.Batch
 	calls  []*call // with a change set each
 	riders riders
-	known  bool // its fate is, and the callers have been told; guarded by Node.mu
-	gone   bool // the line has been told that it is in flight no more; guarded by Node.mu
+	known  bool // its fate is, and the callers have their answers; guarded by Node.mu
+	gone   bool // the line knows that it is in flight no more; guarded by Node.mu
 	ended  chan<- landing
 	// Of the line's goroutine alone.
 	future  raft.ApplyFuture
@@ -131,7 +131,7 @@ type line struct {
 }
 
 // lookAfter is how long the state machine has to tell of an entry before Raft's future of
-// it is asked. Nearly always it tells at once, and to wait for the future as well would
+// it is called. Nearly always it tells at once, and to wait for the future as well would
 // cost each update a goroutine that stands in the way of those who wait.
 const lookAfter = 50 * time.Millisecond
 

@@ -62,7 +62,7 @@ func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 				t.Fatal(err)
 			}
 			if name != "not noted" {
-				last-- // nobody was told of it
+				last-- // it was never acknowledged
 			}
 			goesOn(t, dir, last)
 		})

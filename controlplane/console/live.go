@@ -15,11 +15,11 @@ import (
 )
 
 const (
-	// gather is how long changes gather before a page is told: a launch alone writes some ten times.
+	// gather is how long changes gather before they are sent to a page: a launch alone writes some ten times.
 	gather = 250 * time.Millisecond
 	// quiet is how long a stream may say nothing: proxies end those that do.
 	quiet = 20 * time.Second
-	// told is how many ids a page is told; with more it asks for all.
+	// told is how many ids a page receives; with more it asks for all.
 	told = 100
 )
 

@@ -80,7 +80,7 @@ func of(r *http.Request) *session { return r.Context().Value(sessionKey{}).(*ses
 // isOperator reports whether hosts are this user's to see.
 func (c *Console) isOperator(s *session) bool { return s.Account == c.cfg.Account && s.User == "root" }
 
-// welcome is what a page is told of who is signed in.
+// welcome is what a page receives about who is signed in.
 func (c *Console) welcome(w http.ResponseWriter, s *session) {
 	answer(w, map[string]any{"account": s.Account, "user": s.User, "ends": s.Ends, "regions": c.cfg.Regions, "operator": c.isOperator(s)})
 }

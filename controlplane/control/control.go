@@ -74,21 +74,21 @@ func (c *Control) loops() []Loop {
 		{Name: "hosts", Keys: One, Do: c.index, Rarely: 2},
 		{Name: "capacity reservation", Keys: keysOf(store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }),
 			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
-				return lifecycle.TendReservation(tx, c.Placement, id)
+				return lifecycle.ReconcileReservation(tx, c.Placement, id)
 			})},
-		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
-		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
-		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: tendNAT},
+		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
 		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
-			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.TendPeering(tx, id) })},
+			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
 		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Rarely: 6},
 		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Rarely: 6},
 	}
 }
 
-var tendNAT = when("TendNATGateway", lifecycle.NATDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.TendNAT(tx, id) })
+var reconcileNAT = when("TendNATGateway", lifecycle.NATDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcileNAT(tx, id) })
 
 // when makes a loop's Do of one update that is due at a time; zero is never.
 func when(action string, due func(r store.Reader, id string, now time.Time) time.Time, do func(tx *store.Tx, id string, now time.Time) error) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {

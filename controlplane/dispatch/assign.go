@@ -113,10 +113,10 @@ func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) 
 	return a.members(), nil, nil
 }
 
-func (a *assigner) volume(v *model.Volume, coming bool) {
+func (a *assigner) volume(v *model.Volume, incoming bool) {
 	iops, throughput := v.Bounds()
 	out := &agentpb.Volume{
-		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Coming: coming,
+		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
 		Exists: a.exists(v), Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
 	}
 	if from := store.Hosts.Get(a.r, v.From); from != nil {

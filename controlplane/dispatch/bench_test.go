@@ -50,12 +50,12 @@ func BenchmarkCommit(b *testing.B) {
 					f.update(func(tx *store.Tx) error { return c.change(tx, n) })
 					f.all.turn()
 					if told := f.tell(f.hosts[n%hosts/10*10:][:10]); told < c.told || c.told == 0 && told > 0 {
-						b.Fatalf("%d hosts were told of it, want %d", told, c.told)
+						b.Fatalf("%d hosts received it, want %d", told, c.told)
 					}
 				}
 				b.ReportMetric(float64((used()-began).Microseconds())/float64(b.N), "cpu-us/op")
 				if told := f.tell(f.hosts); told > 0 {
-					b.Fatalf("%d hosts were told of what is not theirs", told)
+					b.Fatalf("%d hosts received what is not theirs", told)
 				}
 			})
 		}

@@ -558,7 +558,7 @@ func TestOnlyWhomItConcerns(t *testing.T) {
 	}
 }
 
-// Hosts with an address among the others are told where the VPC's other interfaces are,
+// Hosts with an address among the others learn where the VPC's other interfaces are,
 // and only they.
 func TestRemotes(t *testing.T) {
 	const hostB, second = "host-0000000000000000b", "i-00000000000000002"
@@ -606,14 +606,14 @@ func TestRemotes(t *testing.T) {
 		return out
 	}
 	if got := remotes(hostA); !slices.Equal(got, []string{"remote/eni-2 10.0.1.6 at 192.168.7.2"}) {
-		t.Errorf("host A is told %q", got)
+		t.Errorf("host A receives %q", got)
 	}
 	if got := remotes(hostB); !slices.Equal(got, []string{"remote/eni-1 10.0.1.5 at 192.168.7.1"}) {
-		t.Errorf("host B is told %q", got)
+		t.Errorf("host B receives %q", got)
 	}
 	place("192.168.7.3", "192.168.7.2")
 	if got := remotes(hostB); !slices.Equal(got, []string{"remote/eni-1 10.0.1.5 at 192.168.7.3"}) {
-		t.Errorf("host B is told %q", got)
+		t.Errorf("host B receives %q", got)
 	}
 	remotes(hostA)
 	place("192.168.7.1", "")

@@ -20,7 +20,7 @@ func change[T any](tx *store.Tx, table *store.Table[T], id string, f func(*T)) e
 	return table.Put(tx, &row)
 }
 
-// told is what a VPC's resolver is told, a name a line.
+// told is what a VPC's resolver receives, a name a line.
 func told(v *agentpb.VPC) string {
 	var out []string
 	for _, n := range v.GetNames() {

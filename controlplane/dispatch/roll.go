@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// roll is what all hosts are told of the cluster's members, made again when one of its tables has
+// roll is what all hosts receive about the cluster's members, made again when one of its tables has
 // changed.
 type roll struct {
 	sync.Mutex

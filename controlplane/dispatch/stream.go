@@ -26,7 +26,7 @@ type place struct {
 	item *agentpb.Item // nil: there is none
 }
 
-// visible reports whether a host is told of it.
+// visible reports whether a host receives it.
 func (p place) visible(host string) bool { return p.item != nil && p.host != host }
 
 // step is a change of an item.
@@ -35,7 +35,7 @@ type step struct {
 	was, is place
 }
 
-// nothing is how far a host has heard that was told nothing yet.
+// nothing is how far a host has heard that has received nothing yet.
 const nothing = -1
 
 // longest is how many changes a host may be behind. It begins again then.
@@ -84,7 +84,7 @@ func (x *stream) leave(h *hostSet) {
 	h.hint()
 }
 
-// told yields the keys of what a host was told that has heard so far.
+// told yields the keys of what a host has received if it has heard so far.
 func (x *stream) told(h *hostSet) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		if x.hosts[h] == nothing {

@@ -490,7 +490,7 @@ func (a *API) launchAccess(r *accessOf, in *gen.RunInstancesRequest) {
 		zone = l.zones[0]
 	}
 	common := map[string][]string{
-		"ec2:InstanceType": {l.kind.Name}, "ec2:Tenancy": {orText(l.place.Tenancy, "default")}, "ec2:RootDeviceType": {"ebs"}, "ec2:EbsOptimized": {strconv.FormatBool(val(in.EbsOptimized))},
+		"ec2:InstanceType": {l.instanceType.Name}, "ec2:Tenancy": {orText(l.place.Tenancy, "default")}, "ec2:RootDeviceType": {"ebs"}, "ec2:EbsOptimized": {strconv.FormatBool(val(in.EbsOptimized))},
 		"ec2:MetadataHttpTokens": {l.metadata.HTTPTokens}, "ec2:MetadataHttpEndpoint": {l.metadata.HTTPEndpoint}, "ec2:MetadataHttpPutResponseHopLimit": {strconv.Itoa(l.metadata.HopLimit)},
 	}
 	if zone != "" {

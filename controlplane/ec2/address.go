@@ -243,8 +243,8 @@ type addressRow = rowWithReader[*model.ElasticIP]
 var addressListing = &listing[addressRow]{
 	action: "DescribeAddresses",
 	kind:   addressKind,
-	rows:   joinedRows(store.ElasticIPs),
-	get:    joinedByID(store.ElasticIPs),
+	rows:   rowsWithReader(store.ElasticIPs),
+	get:    rowWithReaderByID(store.ElasticIPs),
 	id:     func(e addressRow) string { return e.row.ID },
 	limits: wire.PageLimits{Min: 1, Max: 1000},
 	filters: wire.FilterTable[addressRow]{

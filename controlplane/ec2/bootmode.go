@@ -22,11 +22,11 @@ const (
 )
 
 // firmwareOf is what an image's guests start by on a type of instance, of what hosts have.
-func firmwareOf(image *model.Image, kind *InstanceType) ([]string, error) {
-	supported := slices.Contains(bootModes(kind), bootUEFI)
+func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error) {
+	supported := slices.Contains(bootModes(instanceType), bootUEFI)
 	switch {
 	case image.BootMode == bootUEFI && !supported:
-		return nil, apierr.New("InvalidParameterValue", "The %s instance type does not support an AMI with a boot mode of UEFI. Only instance types built on the Nitro System support UEFI. Specify an instance type that supports UEFI, and try again.", kind.Name)
+		return nil, apierr.New("InvalidParameterValue", "The %s instance type does not support an AMI with a boot mode of UEFI. Only instance types built on the Nitro System support UEFI. Specify an instance type that supports UEFI, and try again.", instanceType.Name)
 	case image.BootMode != bootUEFI && (image.BootMode != bootPreferUEFI || !supported):
 		return nil, nil
 	}

@@ -94,7 +94,7 @@ func futureEnd(c *action.Call, end *time.Time) (time.Time, error) {
 }
 
 func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityReservationRequest) (*gen.CreateCapacityReservationResult, error) {
-	kind, err := a.instanceType(in.InstanceType)
+	instanceType, err := a.instanceType(in.InstanceType)
 	if err != nil {
 		return nil, err
 	}
@@ -107,15 +107,15 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 		return nil, err
 	}
 	row := &model.CapacityReservation{
-		ID: ids.New(ids.CapacityReserve), Owned: owner(c), Zone: zone, InstanceType: kind.Name, Arch: kind.Arch, Accel: kind.Accel, Platform: linux,
+		ID: ids.New(ids.CapacityReserve), Owned: owner(c), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: linux,
 		Tenancy: orDefault(in.Tenancy, tenancyDefault), EBSOptimized: val(in.EbsOptimized), Match: orDefault(in.InstanceMatchCriteria, matchOpen),
-		VCPUs: kind.VCPUs, MemoryMiB: kind.MemoryMiB, Total: int(*in.InstanceCount), State: model.ReservationActive, Created: c.Now(),
+		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Total: int(*in.InstanceCount), State: model.ReservationActive, Created: c.Now(),
 		Tags: tags["capacity-reservation"].Clone(),
 	}
 	if row.End, err = futureEnd(c, in.EndDate); err != nil {
 		return nil, err
 	}
-	if err := a.moreVCPUs(c, kind.Name, row.Total*kind.VCPUs); err != nil {
+	if err := a.moreVCPUs(c, instanceType.Name, row.Total*instanceType.VCPUs); err != nil {
 		return nil, err
 	}
 	if err := store.CapacityReservations.Put(c.Tx, row); err != nil {
@@ -207,7 +207,7 @@ var capacityReservations = &listing[*model.CapacityReservation]{
 	action: "DescribeCapacityReservations",
 	kind:   capacityKind,
 	rows:   ownedRows(store.CapacityReservations),
-	get:    mineByID(store.CapacityReservations),
+	get:    ownedByID(store.CapacityReservations),
 	id:     func(r *model.CapacityReservation) string { return r.ID },
 	filters: wire.FilterTable[*model.CapacityReservation]{
 		Tags: func(r *model.CapacityReservation) map[string]string { return r.Tags },
@@ -309,10 +309,10 @@ func reservationWish(c *action.Call, p model.Placement, s *gen.CapacityReservati
 }
 
 // addSlots lets a request take slots of the reservations that the instance matches.
-func addSlots(c *action.Call, p model.Placement, kind *InstanceType, r *schedule.Request) error {
+func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, r *schedule.Request) error {
 	fits := func(row *model.CapacityReservation) bool {
-		return row.State == model.ReservationActive && row.InstanceType == kind.Name && row.Tenancy == tenancy(p) && row.VCPUs == kind.VCPUs &&
-			row.MemoryMiB == kind.MemoryMiB && (len(r.Zones) == 0 || slices.Contains(r.Zones, row.Zone))
+		return row.State == model.ReservationActive && row.InstanceType == instanceType.Name && row.Tenancy == tenancy(p) && row.VCPUs == instanceType.VCPUs &&
+			row.MemoryMiB == instanceType.MemoryMiB && (len(r.Zones) == 0 || slices.Contains(r.Zones, row.Zone))
 	}
 	add := func(row *model.CapacityReservation) {
 		hosts := make([]string, 0, len(row.Slots))

@@ -69,7 +69,7 @@ var cidrReservationListing = &listing[*model.CIDRReservation]{
 	action: "GetSubnetCidrReservations",
 	kind:   cidrReservationKind,
 	rows:   ownedRows(store.CIDRReservations),
-	get:    mineByID(store.CIDRReservations),
+	get:    ownedByID(store.CIDRReservations),
 	id:     func(x *model.CIDRReservation) string { return x.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.CIDRReservation]{

@@ -63,7 +63,7 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 		return nil, err
 	}
 	c.Made = e.ID
-	return &gen.CreateInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{e, c}), ClientToken: in.ClientToken}, lifecycle.TendNAT(c.Tx, e.ID)
+	return &gen.CreateInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{e, c}), ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, e.ID)
 }
 
 func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnectEndpointRequest) (*gen.DeleteInstanceConnectEndpointResult, error) {
@@ -82,13 +82,13 @@ func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnec
 
 // connectEndpoint returns one of the caller's endpoints. Unlike a NAT gateway, one that has ended is not shown.
 func connectEndpoint(c *action.Call, id string) (natRow, bool) {
-	e, ok := joinedByID(store.ConnectEndpoints)(c, id)
+	e, ok := rowWithReaderByID(store.ConnectEndpoints)(c, id)
 	return e, ok && e.row.State != model.NATDeleted
 }
 
 func connectEndpoints(c *action.Call) iter.Seq[natRow] {
 	return func(yield func(natRow) bool) {
-		for e := range joinedRows(store.ConnectEndpoints)(c) {
+		for e := range rowsWithReader(store.ConnectEndpoints)(c) {
 			if e.row.State != model.NATDeleted && !yield(e) {
 				return
 			}

@@ -112,8 +112,8 @@ func ownedRows[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call) iter.
 	}
 }
 
-// mineFrom is mine from an id on, for tables that may be large.
-func mineFrom[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) iter.Seq[P] {
+// ownedRowsFrom is ownedRows from an id on, for tables that may be large.
+func ownedRowsFrom[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) iter.Seq[P] {
 	return func(c *action.Call, id string) iter.Seq[P] {
 		return func(yield func(P) bool) {
 			for row := range t.ByFrom(c, "account", c.Account, id) {
@@ -125,8 +125,8 @@ func mineFrom[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string
 	}
 }
 
-// mineByID finds a row of a table by its key, if it is the caller's.
-func mineByID[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) (P, bool) {
+// ownedByID finds a row of a table by its key, if it is the caller's.
+func ownedByID[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) (P, bool) {
 	return func(c *action.Call, id string) (P, bool) {
 		p := P(t.Get(c, id))
 		return p, p != nil && p.OwnedBy(c.Account, c.Region)
@@ -139,8 +139,8 @@ type rowWithReader[P any] struct {
 	r   store.Reader
 }
 
-// joinedRows and joinedByID are mine and mineByID for filters that look further.
-func joinedRows[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call) iter.Seq[rowWithReader[P]] {
+// rowsWithReader and rowWithReaderByID are ownedRows and ownedByID for filters that look further.
+func rowsWithReader[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call) iter.Seq[rowWithReader[P]] {
 	rows := ownedRows[T, P](t)
 	return func(c *action.Call) iter.Seq[rowWithReader[P]] {
 		return func(yield func(rowWithReader[P]) bool) {
@@ -153,8 +153,8 @@ func joinedRows[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call) iter
 	}
 }
 
-func joinedByID[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) (rowWithReader[P], bool) {
-	get := mineByID[T, P](t)
+func rowWithReaderByID[T any, P ownedRow[T]](t *store.Table[T]) func(*action.Call, string) (rowWithReader[P], bool) {
+	get := ownedByID[T, P](t)
 	return func(c *action.Call, id string) (rowWithReader[P], bool) {
 		p, ok := get(c, id)
 		return rowWithReader[P]{p, c}, ok

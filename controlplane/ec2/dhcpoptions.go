@@ -15,7 +15,7 @@ var dhcpOptionsListing = &listing[*model.DHCPOptions]{
 	action: "DescribeDhcpOptions",
 	kind:   dhcpOptionsKind,
 	rows:   ownedRows(store.DHCPOptions),
-	get:    mineByID(store.DHCPOptions),
+	get:    ownedByID(store.DHCPOptions),
 	id:     func(d *model.DHCPOptions) string { return d.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.DHCPOptions]{

@@ -28,8 +28,8 @@ type interfaceRow = rowWithReader[*model.Interface]
 var interfaceListing = &listing[interfaceRow]{
 	action: "DescribeNetworkInterfaces",
 	kind:   interfaceKind,
-	rows:   joinedRows(store.Interfaces),
-	get:    joinedByID(store.Interfaces),
+	rows:   rowsWithReader(store.Interfaces),
+	get:    rowWithReaderByID(store.Interfaces),
 	id:     func(i interfaceRow) string { return i.row.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[interfaceRow]{

@@ -130,7 +130,7 @@ func TestInterfaceLife(t *testing.T) {
 	c.wantAttachment(*again.NetworkInterfaceId, "available")
 }
 
-// wantAttachment holds an interface's status and its attachment's against what they should
+// wantAttachment compares an interface's status and its attachment's with what they should
 // be, in every place that shows them.
 func (c *cloud) wantAttachment(eni, want string) {
 	c.t.Helper()

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/wire/gen"
 )
 
-// TestErrorTexts holds messages that people and tools go by against EC2's own, as its users
+// TestErrorTexts compares messages that people and tools go by with EC2's own, as its users
 // have quoted them in public (issues of Terraform's AWS provider, Ansible, eksctl, Cilium, the
 // AWS CLI), word by word.
 func TestErrorTexts(t *testing.T) {

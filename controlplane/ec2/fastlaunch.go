@@ -39,7 +39,7 @@ func fastLaunchOf(c *action.Call, image string) *model.FastLaunch {
 // template names the saved guest that a launch's guests continue from; empty if they boot.
 func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
-	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.kind.Name || f.RootGiB != root.shape.SizeGiB ||
+	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" {
 		return ""
 	}

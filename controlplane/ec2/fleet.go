@@ -110,7 +110,7 @@ func fleetInstances(f *model.Fleet, in *gen.CreateFleetRequest) []*gen.CreateFle
 
 // getFleet returns a copy of one of the caller's.
 func getFleet(c *action.Call, id string) (*model.Fleet, error) {
-	if f, ok := mineByID(store.Fleets)(c, id); ok {
+	if f, ok := ownedByID(store.Fleets)(c, id); ok {
 		return new(*f), nil
 	}
 	return nil, cmp.Or(fleetKind.check(id), fleetKind.missing(id))

@@ -159,7 +159,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 			if _, err := a.launchAt(new(*c), l, place); err != nil { // what the call has made is the fleet
 				return nil, err
 			}
-			f.Members = append(slices.Clip(f.Members), model.FleetMember{Instance: l.ids[0], Type: l.kind.Name, Option: n, Weight: options[n].weight(), Spot: spot})
+			f.Members = append(slices.Clip(f.Members), model.FleetMember{Instance: l.ids[0], Type: l.instanceType.Name, Option: n, Weight: options[n].weight(), Spot: spot})
 			if strategy == "diversified" {
 				costs[n] += options[n].weight()
 			}
@@ -176,16 +176,16 @@ func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, number in
 	case strategy == "diversified":
 		return units(slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool { return m.Option != number }), spot)
 	case !spot:
-		return priceAt(1, l.kind.size()) / o.weight()
+		return priceAt(1, l.instanceType.size()) / o.weight()
 	case strategy == "capacity-optimized":
-		return a.spotPrice(c, l.zones[0], l.kind.size()) / priceAt(1, l.kind.size())
+		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / priceAt(1, l.instanceType.size())
 	default:
-		return a.spotPrice(c, l.zones[0], l.kind.size()) / o.weight()
+		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / o.weight()
 	}
 }
 
-// tendFleet keeps a fleet at its capacity while it is valid, and returns when to look again.
-func (a *API) tendFleet(c *action.Call, f *model.Fleet) (again time.Duration, err error) {
+// reconcileFleet keeps a fleet at its capacity while it is valid, and returns when to look again.
+func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duration, err error) {
 	was, in := *f, requestOf(f)
 	if f.Deleted.IsZero() && in.ValidUntil != nil && !c.Now().Before(*in.ValidUntil) {
 		f.Deleted, f.Ends = c.Now(), val(in.TerminateInstancesWithExpiration)

@@ -233,7 +233,7 @@ var flowLogListing = &listing[*model.FlowLog]{
 	action: "DescribeFlowLogs",
 	kind:   flowLogKind,
 	rows:   ownedRows(store.FlowLogs),
-	get:    mineByID(store.FlowLogs),
+	get:    ownedByID(store.FlowLogs),
 	id:     func(f *model.FlowLog) string { return f.ID },
 	limits: wire.PageLimits{Min: 1, Max: 1000},
 	filters: wire.FilterTable[*model.FlowLog]{

@@ -70,7 +70,7 @@ func (a *API) hostConfiguration(typ, family string) (*InstanceType, error) {
 
 // allocateHosts gives the caller whole hosts, with nothing on them.
 func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.AllocateHostsResult, error) {
-	kind, err := a.hostConfiguration(val(in.InstanceType), val(in.InstanceFamily))
+	instanceType, err := a.hostConfiguration(val(in.InstanceType), val(in.InstanceFamily))
 	if err != nil {
 		return nil, err
 	}
@@ -86,16 +86,16 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		return nil, err
 	}
 	place, why := schedule.Place(lifecycle.View(c, c.Region, a.deps.Placement), schedule.Request{
-		Account: c.Account, Zones: []string{*in.AvailabilityZone}, Arch: kind.Arch, Accel: kind.Accel,
-		VCPUs: kind.VCPUs, MemoryMiB: kind.MemoryMiB, Min: n, Max: n, Tenancy: schedule.Whole,
+		Account: c.Account, Zones: []string{*in.AvailabilityZone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
+		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: schedule.Whole,
 	})
 	if len(place.Assignments) == 0 {
 		return nil, apierr.WithStatus(500, "InsufficientHostCapacity", "There is not enough capacity to fulfill your Dedicated Host request.").Because(why.String())
 	}
 	out := &gen.AllocateHostsResult{}
-	for _, spot := range place.Assignments {
+	for _, assignment := range place.Assignments {
 		d := &model.DedicatedHost{
-			ID: ids.New(ids.DedicatedHost), Owned: owner(c), Zone: place.Zone, Host: spot.Host,
+			ID: ids.New(ids.DedicatedHost), Owned: owner(c), Zone: place.Zone, Host: assignment.Host,
 			InstanceType: val(in.InstanceType), InstanceFamily: val(in.InstanceFamily), AutoPlacement: orDefault(in.AutoPlacement, "on"),
 			HostRecovery: orDefault(in.HostRecovery, "off"), Maintenance: orDefault(in.HostMaintenance, "off"),
 			ClientToken: val(in.ClientToken), Allocated: c.Now(), Tags: tags["dedicated-host"].Clone(),
@@ -103,7 +103,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		if err := store.DedicatedHosts.Put(c.Tx, d); err != nil {
 			return nil, err
 		}
-		if err := lifecycle.Allocate(c.Tx, spot.Host, d.ID, d.Account); err != nil {
+		if err := lifecycle.Allocate(c.Tx, assignment.Host, d.ID, d.Account); err != nil {
 			return nil, err
 		}
 		out.HostIds = append(out.HostIds, d.ID)
@@ -212,12 +212,12 @@ func supports(d *model.DedicatedHost, t *InstanceType) bool {
 }
 
 // hostsFor returns the hosts on which an instance with the tenancy host may be.
-func hostsFor(c *action.Call, p model.Placement, kind *InstanceType) []string {
+func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []string {
 	out := []string{}
 	for d := range ownedRows(store.DedicatedHosts)(c) {
 		named := p.HostID == d.ID
 		if named || p.HostID == "" && d.AutoPlacement == "on" {
-			if supports(d, kind) && hostState(c, d) == "available" {
+			if supports(d, instanceType) && hostState(c, d) == "available" {
 				out = append(out, d.Host)
 			}
 		}
@@ -228,8 +228,8 @@ func hostsFor(c *action.Call, p model.Placement, kind *InstanceType) []string {
 var dedicatedHosts = &listing[rowWithReader[*model.DedicatedHost]]{
 	action: "DescribeHosts",
 	kind:   dedicatedHostKind,
-	rows:   joinedRows(store.DedicatedHosts),
-	get:    joinedByID(store.DedicatedHosts),
+	rows:   rowsWithReader(store.DedicatedHosts),
+	get:    rowWithReaderByID(store.DedicatedHosts),
 	id:     func(d rowWithReader[*model.DedicatedHost]) string { return d.row.ID },
 	filters: wire.FilterTable[rowWithReader[*model.DedicatedHost]]{
 		Tags: func(d rowWithReader[*model.DedicatedHost]) map[string]string { return d.row.Tags },

@@ -93,7 +93,7 @@ func require[T any, P ownedRow[T]](c *action.Call, k idKind, t *store.Table[T], 
 	if err := k.check(id); err != nil {
 		return nil, err
 	}
-	p, ok := mineByID[T, P](t)(c, id)
+	p, ok := ownedByID[T, P](t)(c, id)
 	if !ok {
 		return nil, k.missing(id)
 	}

@@ -65,7 +65,7 @@ func taggedTasks(resourceType string, kind idKind) taggable {
 
 func taskListing(action string, kind idKind) *listing[*model.ImageTask] {
 	return &listing[*model.ImageTask]{
-		action: action, kind: kind, rows: tasksOf(kind), get: mineByID(store.ImageTasks),
+		action: action, kind: kind, rows: tasksOf(kind), get: ownedByID(store.ImageTasks),
 		id: func(t *model.ImageTask) string { return t.ID }, limits: wire.PageLimits{Min: 1, Max: 1000},
 		filters: wire.FilterTable[*model.ImageTask]{
 			Tags:   func(t *model.ImageTask) map[string]string { return t.Tags },

@@ -178,7 +178,7 @@ var insightsPathListing = &listing[*model.InsightsPath]{
 	action: "DescribeNetworkInsightsPaths",
 	kind:   insightsPathKind,
 	rows:   ownedRows(store.InsightsPaths),
-	get:    mineByID(store.InsightsPaths),
+	get:    ownedByID(store.InsightsPaths),
 	id:     func(p *model.InsightsPath) string { return p.ID },
 	limits: wire.PageLimits{Min: 1, Max: 100},
 	filters: wire.FilterTable[*model.InsightsPath]{
@@ -303,7 +303,7 @@ func queryHeader(p *model.InsightsPath) model.Header {
 	return h
 }
 
-// withFilters holds a walk against what the path says of the packet at its destination.
+// withFilters checks a walk against what the path says of the packet at its destination.
 func withFilters(p *model.InsightsPath, got model.Reachability) model.Reachability {
 	if !got.Found || len(got.Forward) == 0 {
 		return got
@@ -337,7 +337,7 @@ var analysisListing = &listing[*model.InsightsAnalysis]{
 	action: "DescribeNetworkInsightsAnalyses",
 	kind:   insightsAnalysisKind,
 	rows:   ownedRows(store.InsightsAnalyses),
-	get:    mineByID(store.InsightsAnalyses),
+	get:    ownedByID(store.InsightsAnalyses),
 	id:     func(n *model.InsightsAnalysis) string { return n.ID },
 	limits: wire.PageLimits{Min: 1, Max: 100},
 	filters: wire.FilterTable[*model.InsightsAnalysis]{

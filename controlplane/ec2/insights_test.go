@@ -38,7 +38,7 @@ func kinds(all []*gen.PathComponent) string {
 	return strings.Join(out, " ")
 }
 
-// wantCodes analyses a path and holds the verdict and its codes against want.
+// wantCodes analyses a path and checks the verdict and its codes against want.
 func (c *cloud) wantCodes(reason, want string, params ...string) *gen.NetworkInsightsAnalysis {
 	c.t.Helper()
 	got := c.analyse(params...)

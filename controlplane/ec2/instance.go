@@ -78,7 +78,7 @@ func (i *instanceRow) volumes() iter.Seq[*model.Volume] {
 
 func instancesFrom(c *action.Call, id string) iter.Seq[*instanceRow] {
 	return func(yield func(*instanceRow) bool) {
-		for i := range mineFrom(store.Instances)(c, id) {
+		for i := range ownedRowsFrom(store.Instances)(c, id) {
 			if !yield(newInstanceRow(c, i)) {
 				return
 			}
@@ -92,7 +92,7 @@ var instanceListing = &listing[*instanceRow]{
 	rows:   func(c *action.Call) iter.Seq[*instanceRow] { return instancesFrom(c, "") },
 	from:   instancesFrom,
 	get: func(c *action.Call, id string) (*instanceRow, bool) {
-		i, ok := mineByID(store.Instances)(c, id)
+		i, ok := ownedByID(store.Instances)(c, id)
 		if !ok {
 			return nil, false
 		}

@@ -85,8 +85,8 @@ func (a *API) startInstances(c *action.Call, in *gen.StartInstancesRequest) (*ge
 
 // start begins a stopped instance's next boot.
 func (a *API) start(c *action.Call, i *model.Instance) error {
-	kind := a.deps.Types.Get(i.Type)
-	if kind == nil {
+	instanceType := a.deps.Types.Get(i.Type)
+	if instanceType == nil {
 		return apierr.New("Unsupported", "The instance type %s of '%s' is no longer on offer. Modify its 'instanceType' attribute and try again.", i.Type, i.ID)
 	}
 	if store.Volumes.Get(c, i.RootVolume) == nil {
@@ -98,23 +98,23 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 		}
 	}
 	next := *i
-	next.Store = kind.Store
-	if err := a.spotAgain(c, &next, kind); err != nil {
+	next.Store = instanceType.Store
+	if err := a.spotAgain(c, &next, instanceType); err != nil {
 		return err
 	}
-	spot, err := a.placeStart(c, &next, kind)
+	assignment, err := a.placeStart(c, &next, instanceType)
 	if err != nil {
 		return err
 	}
-	if spot.Reservation == "" {
-		if err := a.moreVCPUs(c, kind.Name, kind.VCPUs); err != nil {
+	if assignment.Reservation == "" {
+		if err := a.moreVCPUs(c, instanceType.Name, instanceType.VCPUs); err != nil {
 			return err
 		}
 	}
 	next.Desired, next.DesiredAt, next.LaunchTime = model.WantRunning, c.Now(), c.Now()
 	next.Epoch = next.NextEpoch()
 	next.ForceStop, next.Transition = false, ""
-	next.Placement = settled(c, next.Placement, kind, spot)
+	next.Placement = settled(c, next.Placement, instanceType, assignment)
 	next.Reason = model.Reason{Code: "pending", Message: "pending"}
 	if err := store.Instances.Put(c.Tx, &next); err != nil {
 		return err
@@ -122,15 +122,15 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := a.assignPublic(c, next.Interfaces); err != nil {
 		return err
 	}
-	return a.begin(c, &next, kind, spot)
+	return a.begin(c, &next, instanceType, assignment)
 }
 
 // placeStart finds room for a start where the instance's volumes are, or else where they can be
 // brought. A reservation that the instance matches counts it even if the slot is on another host: that
 // one is let go of.
-func (a *API) placeStart(c *action.Call, i *model.Instance, kind *InstanceType) (schedule.Assignment, error) {
+func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *InstanceType) (schedule.Assignment, error) {
 	zones := []string{i.Zone}
-	request, err := a.placementRequest(c, i.Placement, kind, zones)
+	request, err := a.placementRequest(c, i.Placement, instanceType, zones)
 	if err != nil {
 		return schedule.Assignment{}, err
 	}
@@ -146,15 +146,15 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, kind *InstanceType) 
 	case len(place.Assignments) == 0:
 		return schedule.Assignment{}, noRoom(i.Placement, i.Type, zones, why)
 	}
-	spot := place.Assignments[0]
-	if spot.Reservation == "" && elsewhere >= 0 {
-		spot.Reservation = request.Slots[elsewhere].Reservation
+	assignment := place.Assignments[0]
+	if assignment.Reservation == "" && elsewhere >= 0 {
+		assignment.Reservation = request.Slots[elsewhere].Reservation
 	}
-	return spot, nil
+	return assignment, nil
 }
 
 // placeNearVolumes places a start as near to the instance's volumes as there is room. Why there is
-// none is told of the hosts that have all of them.
+// none is reported for the hosts that have all of them.
 func (a *API) placeNearVolumes(c *action.Call, i *model.Instance, request schedule.Request) (place schedule.Placement, why schedule.Explanation) {
 	among := request.Hosts
 	for n, hosts := range lifecycle.HostsToStart(c, i) {

@@ -36,7 +36,7 @@ func inBounds[T int64 | float64](v T, least, most *T) bool {
 }
 
 // allows reports whether a requirement (included, excluded or required; without one the usual word
-// counts) allows a type that has a property, or has not.
+// counts) allows a type that has a property, or lacks it.
 func allows(word *string, usual string, has bool) bool {
 	switch orDefault(word, usual) {
 	case "required":

@@ -12,7 +12,7 @@ var gatewayListing = &listing[*model.InternetGateway]{
 	action: "DescribeInternetGateways",
 	kind:   gatewayKind,
 	rows:   ownedRows(store.InternetGateways),
-	get:    mineByID(store.InternetGateways),
+	get:    ownedByID(store.InternetGateways),
 	id:     func(g *model.InternetGateway) string { return g.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.InternetGateway]{

@@ -109,7 +109,7 @@ var egressOnlyListing = &listing[*model.EgressOnlyGateway]{
 	action:  "DescribeEgressOnlyInternetGateways",
 	kind:    egressOnlyKind,
 	rows:    ownedRows(store.EgressOnlyGateways),
-	get:     mineByID(store.EgressOnlyGateways),
+	get:     ownedByID(store.EgressOnlyGateways),
 	id:      func(g *model.EgressOnlyGateway) string { return g.ID },
 	limits:  wire.PageLimits{Min: 5, Max: 255},
 	lenient: true,

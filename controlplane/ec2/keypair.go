@@ -34,7 +34,7 @@ func checkCreateKeyPair(in *gen.CreateKeyPairRequest) error {
 	return oneOf("keyFormat", in.KeyFormat, formatPEM, formatPPK)
 }
 
-// checkKeyName holds a name against EC2's rule: up to 255 ASCII characters without
+// checkKeyName checks a name against EC2's rule: up to 255 ASCII characters without
 // white space around them.
 func checkKeyName(name *string) error {
 	switch {
@@ -97,7 +97,7 @@ func keyPairNamed(c *action.Call, name string) *model.KeyPair {
 }
 
 func keyPairByID(c *action.Call, id string) *model.KeyPair {
-	if k, ok := mineByID(store.KeyPairs)(c, id); ok {
+	if k, ok := ownedByID(store.KeyPairs)(c, id); ok {
 		return k
 	}
 	return nil

@@ -35,7 +35,7 @@ func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if len(in.NetworkInterfaces) > 0 {
 		subnet = in.NetworkInterfaces[0].SubnetId
 	}
-	if s, ok := mineByID(store.Subnets)(c, val(subnet)); ok {
+	if s, ok := ownedByID(store.Subnets)(c, val(subnet)); ok {
 		return s.Zone
 	}
 	return ""
@@ -43,22 +43,22 @@ func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 
 // launch is one RunInstances, resolved: everything that its instances have in common.
 type launch struct {
-	in       *gen.RunInstancesRequest
-	image    *model.Image
-	kind     *InstanceType
-	key      *model.KeyPair
-	userData []byte
-	volumes  []volumeSpec // the root first
-	nics     []nic        // primary first
-	zones    []string
-	tags     map[string]model.Tags
-	metadata model.MetadataOptions
-	credits  string
-	place    model.Placement
-	profile  *model.InstanceProfile // nil: the guests have no role
-	firmware []string               // what the guests start by; none is a BIOS
-	spot     *model.SpotRequest     // nil: on demand. Without an id, each instance gets one like it
-	ids      []string               // of the instances, by launch index
+	in           *gen.RunInstancesRequest
+	image        *model.Image
+	instanceType *InstanceType
+	key          *model.KeyPair
+	userData     []byte
+	volumes      []volumeSpec // the root first
+	nics         []nic        // primary first
+	zones        []string
+	tags         map[string]model.Tags
+	metadata     model.MetadataOptions
+	credits      string
+	place        model.Placement
+	profile      *model.InstanceProfile // nil: the guests have no role
+	firmware     []string               // what the guests start by; none is a BIOS
+	spot         *model.SpotRequest     // nil: on demand. Without an id, each instance gets one like it
+	ids          []string               // of the instances, by launch index
 }
 
 // nic is what an interface of the instances is to be: an existing one, or a new one.
@@ -110,8 +110,8 @@ func (a *API) launchAt(c *action.Call, l *launch, place schedule.Placement) (*ge
 	if err := store.Reservations.Put(c.Tx, res); err != nil {
 		return nil, err
 	}
-	for index, spot := range place.Assignments {
-		if err := a.launchOne(c, l, res.ID, index, spot); err != nil {
+	for index, assignment := range place.Assignments {
+		if err := a.launchOne(c, l, res.ID, index, assignment); err != nil {
 			return nil, err
 		}
 	}
@@ -180,21 +180,21 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.image, err = a.launchImage(c, val(in.ImageId)); err != nil {
 		return nil, err
 	}
-	if l.kind = a.deps.Types.usual(l.image.Arch); in.InstanceType != nil || l.kind == nil {
-		if l.kind, err = a.instanceType(in.InstanceType); err != nil {
+	if l.instanceType = a.deps.Types.usual(l.image.Arch); in.InstanceType != nil || l.instanceType == nil {
+		if l.instanceType, err = a.instanceType(in.InstanceType); err != nil {
 			return nil, err
 		}
 	}
-	if l.kind.Arch != l.image.Arch {
-		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' of the specified instance type does not match the architecture '%s' of the specified AMI. Specify an instance type and an AMI that have matching architectures, and try again.", l.kind.Arch, l.image.Arch)
+	if l.instanceType.Arch != l.image.Arch {
+		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' of the specified instance type does not match the architecture '%s' of the specified AMI. Specify an instance type and an AMI that have matching architectures, and try again.", l.instanceType.Arch, l.image.Arch)
 	}
-	if l.firmware, err = firmwareOf(l.image, l.kind); err != nil {
+	if l.firmware, err = firmwareOf(l.image, l.instanceType); err != nil {
 		return nil, err
 	}
-	if err := checkFeatures(c, l.kind, l.hibernation()); err != nil {
+	if err := checkFeatures(c, l.instanceType, l.hibernation()); err != nil {
 		return nil, err
 	}
-	if err := checkCPUOptions(in.CpuOptions, l.kind); err != nil {
+	if err := checkCPUOptions(in.CpuOptions, l.instanceType); err != nil {
 		return nil, err
 	}
 	if in.KeyName != nil && *in.KeyName != "" {
@@ -219,7 +219,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.volumes, err = launchVolumes(c, in.BlockDeviceMappings, l.image); err != nil {
 		return nil, err
 	}
-	if l.credits, err = credits(in.CreditSpecification, l.kind); err != nil {
+	if l.credits, err = credits(in.CreditSpecification, l.instanceType); err != nil {
 		return nil, err
 	}
 	l.metadata = a.launchMetadata(c, l.image)
@@ -296,17 +296,17 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 	}
 	var spare map[string]int
 	if l.spot != nil {
-		if spare, err = a.spareRoom(c, l.spot, l.kind, zones, least); err != nil {
+		if spare, err = a.spareRoom(c, l.spot, l.instanceType, zones, least); err != nil {
 			return schedule.Placement{}, err
 		}
 		zones = slices.Sorted(maps.Keys(spare))
 	}
-	request, err := a.placementRequest(c, l.place, l.kind, zones)
+	request, err := a.placementRequest(c, l.place, l.instanceType, zones)
 	if err != nil {
 		return schedule.Placement{}, err
 	}
 	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
-	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.kind.Store}).Needs()
+	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store}).Needs()
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return schedule.Placement{}, err
@@ -320,7 +320,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
 	if len(place.Assignments) == 0 {
-		return place, noRoom(l.place, l.kind.Name, zones, why)
+		return place, noRoom(l.place, l.instanceType.Name, zones, why)
 	}
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
 		place.Assignments = place.Assignments[:free]
@@ -338,11 +338,11 @@ func noCapacity(instanceType string, zones []string, why schedule.Explanation) e
 	return apierr.WithStatus(500, "InsufficientInstanceCapacity", "We currently do not have sufficient %s capacity in the Availability Zone you requested (%s).", instanceType, strings.Join(zones, ", ")).Because(why.String())
 }
 
-func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int, spot schedule.Assignment) error {
+func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int, assignment schedule.Assignment) error {
 	now, id := c.Now(), l.ids[index]
 	i := &model.Instance{
 		ID: id, Owned: owner(c), ReservationID: reservation, LaunchIndex: index,
-		ImageID: l.image.ID, Type: l.kind.Name, Arch: l.kind.Arch, RootDevice: l.image.RootDevice, RootVolume: ids.Beside(ids.Volume, id),
+		ImageID: l.image.ID, Type: l.instanceType.Name, Arch: l.instanceType.Arch, RootDevice: l.image.RootDevice, RootVolume: ids.Beside(ids.Volume, id),
 		UserData: l.userData, Metadata: l.metadata, CreditSpec: l.credits,
 		ShutdownAction: orDefault(l.in.InstanceInitiatedShutdownBehavior, "stop"),
 		NoAPIStop:      val(l.in.DisableApiStop), NoAPITerminate: val(l.in.DisableApiTermination),
@@ -350,8 +350,8 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		ClientToken: val(l.in.ClientToken), LaunchTime: now, Created: now, Tags: l.tags["instance"].Clone(),
 		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
-		Placement: settled(c, l.place, l.kind, spot), Firmware: l.firmware, Profile: withProfile(c, l.profile),
-		Hibernation: l.hibernation(), Store: l.kind.Store, Memory: l.template(c),
+		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
+		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c),
 	}
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey
@@ -373,18 +373,18 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 	if err := a.assignPublic(c, i.Interfaces); err != nil {
 		return err
 	}
-	if err := a.makeVolumes(c, l, i, spot.Host); err != nil {
+	if err := a.makeVolumes(c, l, i, assignment.Host); err != nil {
 		return err
 	}
 	if err := errors.Join(fulfil(c, l.spot, i), store.Instances.Put(c.Tx, i)); err != nil {
 		return err
 	}
-	return a.begin(c, i, l.kind, spot)
+	return a.begin(c, i, l.instanceType, assignment)
 }
 
 // begin gives an instance its next boot.
-func (a *API) begin(c *action.Call, i *model.Instance, kind *InstanceType, at schedule.Assignment) error {
-	if err := lifecycle.BeginIn(c.Tx, i, kind.size(), at); err != nil {
+func (a *API) begin(c *action.Call, i *model.Instance, instanceType *InstanceType, at schedule.Assignment) error {
+	if err := lifecycle.BeginIn(c.Tx, i, instanceType.size(), at); err != nil {
 		return err
 	}
 	return lifecycle.Reclaim(c.Tx, a.deps.Placement, i)

@@ -17,7 +17,7 @@ const maxUserData = 16 << 10
 // maxLaunch is how many instances one request may start.
 const maxLaunch = 1000
 
-// checkRunInstances holds a request's values against what any of them may be. It looks
+// checkRunInstances checks a request's values against what any of them may be. It looks
 // at nothing else: it runs before a dry run is answered.
 func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if err := checkCounts(val(in.MinCount), val(in.MaxCount)); err != nil {

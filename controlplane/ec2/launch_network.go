@@ -21,8 +21,8 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 			PrivateIpAddress: l.in.PrivateIpAddress, DeleteOnTermination: new(true),
 		}}
 	}
-	if len(specs) > l.kind.Interfaces {
-		return apierr.New("AttachmentLimitExceeded", "Interface count %d exceeds the limit for %s", len(specs), l.kind.Name)
+	if len(specs) > l.instanceType.Interfaces {
+		return apierr.New("AttachmentLimitExceeded", "Interface count %d exceeds the limit for %s", len(specs), l.instanceType.Name)
 	}
 	for _, s := range specs {
 		n, err := resolveNIC(c, s)
@@ -32,10 +32,10 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		if len(l.in.NetworkInterfaces) == 0 {
 			n.names = l.in.SecurityGroups
 		}
-		if int(n.index) >= l.kind.Interfaces {
-			return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", n.index, l.kind.Name)
+		if int(n.index) >= l.instanceType.Interfaces {
+			return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", n.index, l.instanceType.Name)
 		}
-		if n.addresses() > l.kind.Addresses {
+		if n.addresses() > l.instanceType.Addresses {
 			return addressLimit()
 		}
 		l.nics = append(l.nics, n)

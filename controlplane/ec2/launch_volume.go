@@ -251,7 +251,7 @@ func (l *launch) diskMiB() (mib int) {
 	for _, s := range l.volumes {
 		mib += s.shape.SizeGiB << 10
 	}
-	return mib + l.kind.Store.MiB()
+	return mib + l.instanceType.Store.MiB()
 }
 
 // reaching returns the hosts that have the snapshots in reach which a launch's volumes begin as; nil is any host.

@@ -80,11 +80,11 @@ func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (a
 			return &action.Call{Tx: tx, Context: ctx, Account: o.Account, Region: o.Region, Actor: meta.Actor, Identity: action.Identity{Account: o.Account, Region: o.Region, Service: "ec2", User: "root", Secure: true}}
 		}
 		if r := store.SpotRequests.Get(tx, key); r != nil {
-			again, err = m.api.tendRequest(as(r.Owned), new(*r))
+			again, err = m.api.reconcileRequest(as(r.Owned), new(*r))
 		} else if f := fleetTable(key).Get(tx, key); f != nil {
-			again, err = m.api.tendFleet(as(f.Owned), new(*f))
+			again, err = m.api.reconcileFleet(as(f.Owned), new(*f))
 		} else if store.SpotRequests.Has(tx, "region", key) {
-			again, err = marketEvery, m.api.tendZones(as(model.Owned{Region: key}))
+			again, err = marketEvery, m.api.reconcileZones(as(model.Owned{Region: key}))
 		}
 		return err
 	})
@@ -106,8 +106,8 @@ func noteRefusal(tx *store.Tx, key string, e *apierr.Error) error {
 	return nil
 }
 
-// tendZones keeps the reserve of each zone free, and its price up to date.
-func (a *API) tendZones(c *action.Call) error {
+// reconcileZones keeps the reserve of each zone free, and its price up to date.
+func (a *API) reconcileZones(c *action.Call) error {
 	var errs []error
 	for _, zone := range a.zonesOf(c.Region) {
 		room, reserve := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone), float64(a.deps.Placement.SpotReserve)
@@ -128,8 +128,8 @@ func (a *API) tendZones(c *action.Call) error {
 	return errors.Join(errs...)
 }
 
-// tendRequest takes one step, and returns when to look again. What it writes brings the next look by itself.
-func (a *API) tendRequest(c *action.Call, r *model.SpotRequest) (time.Duration, error) {
+// reconcileRequest takes one step, and returns when to look again. What it writes brings the next look by itself.
+func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Duration, error) {
 	i, ended := store.Instances.Get(c, r.Instance), r.State == model.SpotClosed || r.State == model.SpotCancelled
 	status := func(state, code string) error { // one that has ended stays so
 		return setSpotStatus(c.Tx, r, map[bool]string{true: r.State, false: state}[ended], code, "")

@@ -86,7 +86,7 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 	out := toNatGateway(natRow{n, c})
 	// EC2 looks after it has answered, so that one that has failed shows that later.
 	out.State, out.FailureCode, out.FailureMessage, out.DeleteTime = new(model.NATPending), nil, nil, nil
-	return &gen.CreateNatGatewayResult{NatGateway: out, ClientToken: in.ClientToken}, lifecycle.TendNAT(c.Tx, n.ID)
+	return &gen.CreateNatGatewayResult{NatGateway: out, ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, n.ID)
 }
 
 // equipNAT writes a new NAT gateway with its interface and address. What EC2 finds out
@@ -147,8 +147,8 @@ type natRow = rowWithReader[*model.NATGateway]
 var natListing = &listing[natRow]{
 	action: "DescribeNatGateways",
 	kind:   natKind,
-	rows:   joinedRows(store.NATGateways),
-	get:    joinedByID(store.NATGateways),
+	rows:   rowsWithReader(store.NATGateways),
+	get:    rowWithReaderByID(store.NATGateways),
 	id:     func(n natRow) string { return n.row.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[natRow]{

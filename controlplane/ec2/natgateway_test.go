@@ -141,7 +141,7 @@ func TestNatGatewayMoves(t *testing.T) {
 	one, two := *c.nat("SubnetId", s, "ConnectivityType", "private").NatGatewayId, *c.nat("SubnetId", s, "ConnectivityType", "private").NatGatewayId
 	want := func(id, host, state string) {
 		t.Helper()
-		c.update(func(tx *store.Tx) error { return lifecycle.TendNAT(tx, id) })
+		c.update(func(tx *store.Tx) error { return lifecycle.ReconcileNAT(tx, id) })
 		if n := store.NATGateways.Get(c.db.Stale(), id); n.Host != host || n.State != state {
 			t.Errorf("%s is %s on %q, want %s on %q", id, n.State, n.Host, state, host)
 		}

@@ -16,7 +16,7 @@ var networkACLListing = &listing[*model.NetworkACL]{
 	action: "DescribeNetworkAcls",
 	kind:   networkACLKind,
 	rows:   ownedRows(store.NetworkACLs),
-	get:    mineByID(store.NetworkACLs),
+	get:    ownedByID(store.NetworkACLs),
 	id:     func(n *model.NetworkACL) string { return n.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.NetworkACL]{

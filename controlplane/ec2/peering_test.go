@@ -131,25 +131,25 @@ func TestPeeringInTime(t *testing.T) {
 			return store.Peerings.Put(tx, &p)
 		})
 	}
-	tend := func() *model.Peering {
-		c.update(func(tx *store.Tx) error { return lifecycle.TendPeering(tx, id) })
+	reconcile := func() *model.Peering {
+		c.update(func(tx *store.Tx) error { return lifecycle.ReconcilePeering(tx, id) })
 		return store.Peerings.Get(c.db.Stale(), id)
 	}
 	back(lifecycle.PeeringWaits - time.Minute)
-	if p := tend(); p.State != model.PeeringPending {
+	if p := reconcile(); p.State != model.PeeringPending {
 		t.Fatalf("a minute before its time it is %s", p.State)
 	}
 	back(2 * time.Minute)
 	c.fails("InvalidStateTransition", "", "AcceptVpcPeeringConnection", "VpcPeeringConnectionId", id)
-	if p := tend(); p.State != model.PeeringExpired {
+	if p := reconcile(); p.State != model.PeeringExpired {
 		t.Fatalf("after its time it is %s", p.State)
 	}
 	back(lifecycle.PeeringShownLater - time.Minute)
-	if tend() == nil {
+	if reconcile() == nil {
 		t.Fatal("an expired request is not shown for two days")
 	}
 	back(2 * time.Minute)
-	if tend() != nil {
+	if reconcile() != nil {
 		t.Error("an expired request is shown for ever")
 	}
 }

@@ -64,7 +64,7 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 	return p, checkPlacement(c, &p)
 }
 
-// checkPlacement holds the parts of a placement against each other.
+// checkPlacement checks the parts of a placement against each other.
 func checkPlacement(c *action.Call, p *model.Placement) error {
 	if p.HostID != "" {
 		d, err := require(c, dedicatedHostKind, store.DedicatedHosts, p.HostID)
@@ -94,15 +94,15 @@ func checkPlacement(c *action.Call, p *model.Placement) error {
 }
 
 // placementRequest turns a placement into a request to the scheduler.
-func (a *API) placementRequest(c *action.Call, p model.Placement, kind *InstanceType, zones []string) (schedule.Request, error) {
-	r := schedule.Request{Account: c.Account, Zones: zones, Arch: kind.Arch, Accel: kind.Accel, VCPUs: kind.VCPUs, MemoryMiB: kind.MemoryMiB, Min: 1, Max: 1}
+func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *InstanceType, zones []string) (schedule.Request, error) {
+	r := schedule.Request{Account: c.Account, Zones: zones, Arch: instanceType.Arch, Accel: instanceType.Accel, VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: 1, Max: 1}
 	switch p.Tenancy {
 	case tenancyDedicated:
 		r.Tenancy = schedule.Dedicated
 	case tenancyHost:
 		r.Tenancy = schedule.OnHost
-		if r.Hosts = hostsFor(c, p, kind); len(r.Hosts) == 0 {
-			return r, apierr.New("IncompatibleHostRequirements", "There is no Dedicated Host on which an instance of the type %s can be started: allocate one of that type, with auto-placement unless it is named.", kind.Name)
+		if r.Hosts = hostsFor(c, p, instanceType); len(r.Hosts) == 0 {
+			return r, apierr.New("IncompatibleHostRequirements", "There is no Dedicated Host on which an instance of the type %s can be started: allocate one of that type, with auto-placement unless it is named.", instanceType.Name)
 		}
 	}
 	if g := store.PlacementGroups.Get(c, p.GroupID); g != nil {
@@ -111,7 +111,7 @@ func (a *API) placementRequest(c *action.Call, p model.Placement, kind *Instance
 			r.Group.Partition = p.Partition
 		}
 	}
-	return r, addSlots(c, p, kind, &r)
+	return r, addSlots(c, p, instanceType, &r)
 }
 
 // noRoom is the error for a request that the scheduler refused.
@@ -190,13 +190,13 @@ func regroup(c *action.Call, p *model.Placement, in *gen.ModifyInstancePlacement
 }
 
 // settled is a placement after the scheduler's decision.
-func settled(c *action.Call, p model.Placement, kind *InstanceType, spot schedule.Assignment) model.Placement {
-	p.Accel = kind.Accel
+func settled(c *action.Call, p model.Placement, instanceType *InstanceType, assignment schedule.Assignment) model.Placement {
+	p.Accel = instanceType.Accel
 	if p.Partition == 0 || p.Chosen {
-		p.Partition, p.Chosen = spot.Partition, spot.Partition != 0
+		p.Partition, p.Chosen = assignment.Partition, assignment.Partition != 0
 	}
 	if p.Affinity == "host" && p.HostID == "" {
-		if d := store.DedicatedHosts.First(c, "host", spot.Host); d != nil {
+		if d := store.DedicatedHosts.First(c, "host", assignment.Host); d != nil {
 			p.HostID = d.ID
 		}
 	}

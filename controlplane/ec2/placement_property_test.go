@@ -136,7 +136,7 @@ func (o *operators) operate() {
 		o.update(func(tx *store.Tx) error { return lifecycle.Cordon(tx, host, what == "cordon") })
 	}
 	for _, id := range o.kept {
-		o.update(func(tx *store.Tx) error { return lifecycle.TendReservation(tx, schedule.Policy{}, id) })
+		o.update(func(tx *store.Tx) error { return lifecycle.ReconcileReservation(tx, schedule.Policy{}, id) })
 	}
 }
 

@@ -99,7 +99,7 @@ func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 	if err := placementGroupKind.check(id); err != nil {
 		return nil, err
 	}
-	if g, ok := mineByID(store.PlacementGroups)(c, id); ok {
+	if g, ok := ownedByID(store.PlacementGroups)(c, id); ok {
 		return g, nil
 	}
 	return nil, noGroup(id)

@@ -141,7 +141,7 @@ func (a *API) createManagedPrefixList(c *action.Call, in *gen.CreateManagedPrefi
 	return &gen.CreateManagedPrefixListResult{PrefixList: toPrefixList(l)}, store.PrefixLists.Put(c.Tx, l)
 }
 
-// checkSize holds a list's entries against its bound, and that against the quota.
+// checkSize checks a list's entries against its bound, and that against the quota.
 func (a *API) checkSize(c *action.Call, l *model.PrefixList) error {
 	if err := a.within(c, quotaPrefixEntries, l.MaxEntries, 0); err != nil {
 		return err
@@ -268,7 +268,7 @@ func newVersion(l *model.PrefixList, entries []model.PrefixEntry) model.PrefixLi
 	return next
 }
 
-// checkUsers holds what names a list against the quotas, in which it counts with as many
+// checkUsers checks what names a list against the quotas, in which it counts with as many
 // entries as it may have.
 func (a *API) checkUsers(c *action.Call, l *model.PrefixList) error {
 	for rule := range store.SecurityRules.By(c, "prefix_list", l.ID) {
@@ -340,7 +340,7 @@ var prefixListListing = &listing[*model.PrefixList]{
 	action: "DescribeManagedPrefixLists",
 	kind:   prefixListKind,
 	rows:   ownedRows(store.PrefixLists),
-	get:    mineByID(store.PrefixLists),
+	get:    ownedByID(store.PrefixLists),
 	id:     func(l *model.PrefixList) string { return l.ID },
 	limits: wire.PageLimits{Min: 1, Max: 100},
 	filters: wire.FilterTable[*model.PrefixList]{

@@ -108,8 +108,8 @@ func (t *TypeTable) vcpus(r store.Reader, account, region string, class *vcpuCla
 		if !class.has(i.Type) || classOf(i.Type) != class {
 			continue
 		}
-		if kind := t.Get(i.Type); kind != nil {
-			running += n * kind.VCPUs
+		if instanceType := t.Get(i.Type); instanceType != nil {
+			running += n * instanceType.VCPUs
 		} else if b := store.Boots.Get(r, model.BootID(i.ID, i.Epoch)); b != nil { // the type is no longer on offer
 			running += n * b.VCPUs
 		}
@@ -140,8 +140,8 @@ func tooManyVCPUs(limit int) error {
 
 // affordable returns how many of the instances of a launch the account's quotas allow at most.
 func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error) {
-	if room, _, limit := a.vcpuRoom(c, l.kind.Name); room < most*l.kind.VCPUs {
-		if most = room / l.kind.VCPUs; room < 0 || most < least {
+	if room, _, limit := a.vcpuRoom(c, l.instanceType.Name); room < most*l.instanceType.VCPUs {
+		if most = room / l.instanceType.VCPUs; room < 0 || most < least {
 			return 0, tooManyVCPUs(limit)
 		}
 	}
@@ -161,18 +161,18 @@ func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error
 
 // paid drops the places that the account's quota does not allow. Those in its reservations are
 // counted already.
-func (a *API) paid(c *action.Call, l *launch, spots []schedule.Assignment) ([]schedule.Assignment, error) {
-	_, room, limit := a.vcpuRoom(c, l.kind.Name)
-	if room >= len(spots)*l.kind.VCPUs {
-		return spots, nil
+func (a *API) paid(c *action.Call, l *launch, assignments []schedule.Assignment) ([]schedule.Assignment, error) {
+	_, room, limit := a.vcpuRoom(c, l.instanceType.Name)
+	if room >= len(assignments)*l.instanceType.VCPUs {
+		return assignments, nil
 	}
 	var out []schedule.Assignment
-	for _, s := range spots {
+	for _, s := range assignments {
 		if s.Reservation == "" {
-			if room < l.kind.VCPUs {
+			if room < l.instanceType.VCPUs {
 				continue
 			}
-			room -= l.kind.VCPUs
+			room -= l.instanceType.VCPUs
 		}
 		out = append(out, s)
 	}

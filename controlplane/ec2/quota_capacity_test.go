@@ -38,8 +38,8 @@ func TestUsageIsWhatThereIs(t *testing.T) {
 	vcpus, gib := 0, 0
 	for i := range store.Instances.List(v) {
 		if i.Effective() == model.WantRunning && i.OwnedBy(me, region) {
-			if kind := types.Get(i.Type); kind != nil {
-				vcpus += kind.VCPUs
+			if instanceType := types.Get(i.Type); instanceType != nil {
+				vcpus += instanceType.VCPUs
 			} else {
 				vcpus += 3 // its boot's: the type is not on offer
 			}

@@ -25,7 +25,7 @@ func (r resource[T, P]) require(c *action.Call, id *string) (P, error) {
 // listing is a Describe of the caller's rows. Filters without Tags are on the fields alone.
 func (r resource[T, P]) listing(action string, filters wire.FilterTable[P], limits wire.PageLimits) *listing[P] {
 	return &listing[P]{
-		action: action, kind: r.kind, rows: ownedRows[T, P](r.table), from: mineFrom[T, P](r.table), get: mineByID[T, P](r.table),
+		action: action, kind: r.kind, rows: ownedRows[T, P](r.table), from: ownedRowsFrom[T, P](r.table), get: ownedByID[T, P](r.table),
 		id: func(p P) string { return r.id(p) }, filters: filters, limits: limits,
 	}
 }

@@ -16,8 +16,8 @@ type routeTableRow = rowWithReader[*model.RouteTable]
 var routeTableListing = &listing[routeTableRow]{
 	action: "DescribeRouteTables",
 	kind:   routeTableKind,
-	rows:   joinedRows(store.RouteTables),
-	get:    joinedByID(store.RouteTables),
+	rows:   rowsWithReader(store.RouteTables),
+	get:    rowWithReaderByID(store.RouteTables),
 	id:     func(t routeTableRow) string { return t.row.ID },
 	limits: wire.PageLimits{Min: 5, Max: 100},
 	filters: wire.FilterTable[routeTableRow]{

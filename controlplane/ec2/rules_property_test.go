@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// ruleMachine holds two groups' rules against a simple model: a set of texts for each
+// ruleMachine compares two groups' rules with a simple model: a set of texts for each
 // group and direction.
 type ruleMachine struct {
 	w      *world
@@ -273,7 +273,7 @@ func TestRulesAgainstModel(t *testing.T) {
 }
 
 // TestAcceptedPermissionsAreSound: whatever a request states, what is taken of it is
-// within what a firewall can be told, and every refusal is the client's fault.
+// within what a firewall can express, and every refusal is the client's fault.
 func TestAcceptedPermissionsAreSound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := func(label string) *int64 {

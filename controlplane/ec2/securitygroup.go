@@ -118,8 +118,8 @@ type groupRow = rowWithReader[*model.SecurityGroup]
 var groupListing = &listing[groupRow]{
 	action:  "DescribeSecurityGroups",
 	kind:    securityGroupKind,
-	rows:    joinedRows(store.SecurityGroups),
-	get:     joinedByID(store.SecurityGroups),
+	rows:    rowsWithReader(store.SecurityGroups),
+	get:     rowWithReaderByID(store.SecurityGroups),
 	id:      func(g groupRow) string { return g.row.ID },
 	limits:  wire.PageLimits{Min: 5, Max: 1000},
 	filters: groupFilters(),

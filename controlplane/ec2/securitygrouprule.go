@@ -437,7 +437,7 @@ var ruleListing = &listing[*model.SecurityRule]{
 	action: "DescribeSecurityGroupRules",
 	kind:   securityRuleKind,
 	rows:   ownedRows(store.SecurityRules),
-	get:    mineByID(store.SecurityRules),
+	get:    ownedByID(store.SecurityRules),
 	id:     func(r *model.SecurityRule) string { return r.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.SecurityRule]{

@@ -161,7 +161,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 	out := []*gen.DeleteSnapshotReturnCode{}
 	for _, id := range i.Snapshots() {
 		code := "success"
-		switch s, ok := mineByID(store.Snapshots)(c, id); {
+		switch s, ok := ownedByID(store.Snapshots)(c, id); {
 		case imageWith(c, id) != nil:
 			code = "skipped"
 		case ok && s.Locked(c.Now()):
@@ -218,7 +218,7 @@ func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 }
 
 func snapshotByID(c *action.Call, id string) (*model.Snapshot, bool) {
-	if s, ok := mineByID(store.Snapshots)(c, id); ok {
+	if s, ok := ownedByID(store.Snapshots)(c, id); ok {
 		return s, true
 	}
 	for i := range ownedRows(store.Images)(c) {

@@ -74,12 +74,12 @@ func resolveMarket(c *action.Call, l *launch) (err error) {
 }
 
 // spareRoom returns for how many Spot instances there is room, in those of some zones that have enough at the request's price.
-func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, kind *InstanceType, zones []string, least int) (map[string]int, error) {
+func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *InstanceType, zones []string, least int) (map[string]int, error) {
 	out, lowest := map[string]int{}, math.Inf(1)
 	for _, zone := range zones {
-		price := a.spotPrice(c, zone, kind.size())
+		price := a.spotPrice(c, zone, instanceType.size())
 		lowest = min(lowest, price)
-		if n := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Takes(a.deps.Placement, kind.size()); n >= least && pays(r, price) {
+		if n := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Takes(a.deps.Placement, instanceType.size()); n >= least && pays(r, price) {
 			out[zone] = n
 		}
 	}
@@ -110,7 +110,7 @@ func fulfil(c *action.Call, request *model.SpotRequest, i *model.Instance) error
 }
 
 // spotAgain checks the start of an instance that is a Spot instance.
-func (a *API) spotAgain(c *action.Call, i *model.Instance, kind *InstanceType) error {
+func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *InstanceType) error {
 	if i.Spot.Request == "" {
 		return nil
 	}
@@ -118,7 +118,7 @@ func (a *API) spotAgain(c *action.Call, i *model.Instance, kind *InstanceType) e
 	if !r.Persistent || r.State == model.SpotCancelled {
 		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
 	}
-	if _, err := a.spareRoom(c, &r, kind, []string{i.Zone}, 1); err != nil {
+	if _, err := a.spareRoom(c, &r, instanceType, []string{i.Zone}, 1); err != nil {
 		return err
 	}
 	return fulfil(c, &r, i)

@@ -115,7 +115,7 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 
 // getSpotFleet returns a copy of one of the caller's.
 func getSpotFleet(c *action.Call, id string) (*model.Fleet, error) {
-	if f, ok := mineByID(store.SpotFleets)(c, id); ok {
+	if f, ok := ownedByID(store.SpotFleets)(c, id); ok {
 		return new(*f), nil
 	}
 	return nil, cmp.Or(spotFleetKind.check(id), spotFleetKind.missing(id))

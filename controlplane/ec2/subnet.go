@@ -20,8 +20,8 @@ type subnetRow = rowWithReader[*model.Subnet]
 var subnetListing = &listing[subnetRow]{
 	action: "DescribeSubnets",
 	kind:   subnetKind,
-	rows:   joinedRows(store.Subnets),
-	get:    joinedByID(store.Subnets),
+	rows:   rowsWithReader(store.Subnets),
+	get:    rowWithReaderByID(store.Subnets),
 	id:     func(s subnetRow) string { return s.row.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[subnetRow]{

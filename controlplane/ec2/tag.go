@@ -61,7 +61,7 @@ type taggable struct {
 
 // taggedTable describes a table with tags; at says where they are in a row.
 func taggedTable[T any, P ownedRow[T]](resourceType string, kind idKind, t *store.Table[T], id func(*T) string, at func(*T) *model.Tags) taggable {
-	rows, get := ownedRows[T, P](t), mineByID[T, P](t)
+	rows, get := ownedRows[T, P](t), ownedByID[T, P](t)
 	return taggable{
 		kind:         kind,
 		resourceType: resourceType,

@@ -23,7 +23,7 @@ func (c *cloud) showVolume(id string) *gen.Volume {
 	return ok[gen.DescribeVolumesResult](c, "DescribeVolumes", "VolumeId.1", id).Volumes[0]
 }
 
-// wantVolume holds a volume's state, and that of its attachment, against "state attachment device".
+// wantVolume compares a volume's state, and that of its attachment, with "state attachment device".
 func (c *cloud) wantVolume(id, want string) {
 	c.t.Helper()
 	v := c.showVolume(id)

@@ -50,7 +50,7 @@ func checkRates(kind string, in shapeRequest) error {
 	return nil
 }
 
-// checkShape holds a volume's shape against the bounds of its type.
+// checkShape checks a volume's shape against the bounds of its type.
 func checkShape(s model.VolumeShape) error {
 	t, size, iops := volumeTypes[s.Type], int64(s.SizeGiB), int64(s.IOPS)
 	invalid := func(format string, args ...any) error { return apierr.New("InvalidParameterValue", format, args...) }

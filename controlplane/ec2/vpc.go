@@ -13,7 +13,7 @@ var vpcListing = &listing[*model.VPC]{
 	action: "DescribeVpcs",
 	kind:   vpcKind,
 	rows:   ownedRows(store.VPCs),
-	get:    mineByID(store.VPCs),
+	get:    ownedByID(store.VPCs),
 	id:     func(v *model.VPC) string { return v.ID },
 	limits: wire.PageLimits{Min: 5, Max: 1000},
 	filters: wire.FilterTable[*model.VPC]{

@@ -79,7 +79,7 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 		return err
 	}
 	n := &model.NATGateway{ID: ids.New(ids.BalancerNode), Owned: b.Owned, Balancer: b.ID, VPC: b.VPC, Subnet: s.Subnet, Interface: eni.ID, PrivateIP: eni.PrivateIP, State: model.NATPending, Created: tx.Now()}
-	return errors.Join(store.BalancerNodes.Put(tx, n), lifecycle.TendNAT(tx, n.ID))
+	return errors.Join(store.BalancerNodes.Put(tx, n), lifecycle.ReconcileNAT(tx, n.ID))
 }
 
 // Keys yields the load balancers without nodes, which were made before schema 5.

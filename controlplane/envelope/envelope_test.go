@@ -83,7 +83,7 @@ func TestTend(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 2 { // the second time there is nothing left to do
-		w.do(func(tx *store.Tx) error { return Tend(tx, w.keys) })
+		w.do(func(tx *store.Tx) error { return Maintain(tx, w.keys) })
 	}
 	if store.KMSKeys.Get(w.Stale(), gone.ID) != nil || store.KMSAliases.Get(w.Stale(), "alias") != nil {
 		t.Error("a key whose wait is over is still there, or its alias")

@@ -145,7 +145,7 @@ func stands(c *action.Call) error {
 // and the others are for everybody.
 var unasked = map[string]bool{"sts:AssumeRole": true, "sts:AssumeRoleWithWebIdentity": true, "sts:GetCallerIdentity": true, "sts:GetSessionToken": true}
 
-// caller is who asks, with the identity whose policies count: a user, or the role of a session.
+// caller is the sender of a request, with the identity whose policies count: a user, or the role of a session.
 // Of an account's root there is none.
 type caller struct {
 	policy.Principal

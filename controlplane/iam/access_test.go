@@ -171,7 +171,7 @@ func TestEveryActionSaysWhatItIsAbout(t *testing.T) {
 		t.Errorf("DeleteUser is about %v", r)
 	}
 	if r := about("CreateAccessKey"); r[0].ARN != user {
-		t.Errorf("one's own key is about %v", r)
+		t.Errorf("the caller's own key is about %v", r)
 	}
 	if r := about("UpdateUser", "UserName", "amy", "NewUserName", "ann"); len(r) != 2 || r[1].ARN != "arn:aws:iam::111111111111:user/ops/ann" {
 		t.Errorf("UpdateUser is about %v", r)

@@ -123,7 +123,7 @@ var (
 	pathForm = regexp.MustCompile(`^/(?:[!-~]*/)?$`)
 )
 
-// checkName refuses names that IAM has not.
+// checkName refuses names that IAM does not allow.
 func checkName(parameter, name string) error {
 	if !nameForm.MatchString(name) {
 		return invalid("The specified value for %s is invalid. It must contain only alphanumeric characters and/or the following: +=,.@_-", parameter)

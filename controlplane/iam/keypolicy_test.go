@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/seal"
 )
 
-// TestKeyPolicies: a key's policy and its grants decide with the policies of who asks, for calls of KMS and for those of
+// TestKeyPolicies: a key's policy and its grants decide with the policies of the caller, for calls of KMS and for those of
 // other services that use a key.
 func TestKeyPolicies(t *testing.T) {
 	c := servicetest.New(t, func(d *services.Deps, cfg *server.Config) {

@@ -77,7 +77,7 @@ func violation(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusBadRequest, "PasswordPolicyViolation", format, args...)
 }
 
-// checkPassword holds a new password against an account's policy; nil is IAM's default, which wants three of
+// checkPassword checks a new password against an account's policy; nil is IAM's default, which wants three of
 // the four kinds of characters.
 func checkPassword(p *model.PasswordPolicy, password string) error {
 	var upper, lower, number, symbol bool

@@ -46,7 +46,7 @@ func principalNamed(arn string) (policy.Principal, error) {
 	return p, nil
 }
 
-// keysOfPrincipal returns the condition keys that follow from who asks.
+// keysOfPrincipal returns the condition keys that follow from the caller.
 func keysOfPrincipal(p policy.Principal) policy.Context {
 	c := policy.Context{}
 	c.Set("aws:PrincipalAccount", p.Account)

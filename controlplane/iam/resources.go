@@ -95,7 +95,7 @@ func about(c *action.Call, r asked, name, sort string) string {
 		}
 		return "arn:aws:iam::" + c.Account + ":" + sort + path + called
 	}
-	if called == "" && sort == model.IAMUser { // one's own
+	if called == "" && sort == model.IAMUser { // the caller's own
 		if i, err := self(c); err == nil && i != nil {
 			return i.ARN()
 		}

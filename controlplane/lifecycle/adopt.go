@@ -72,7 +72,7 @@ func notAdopted(s *model.Stray, format string, args ...any) error {
 }
 
 // retireBoots ends an instance's boots of before an epoch: its guest is that one. Their hosts
-// are told to end what they may have.
+// are asked to end what they may have.
 func retireBoots(tx *store.Tx, instance string, before int64) error {
 	for _, b := range slices.Collect(store.Boots.By(tx, "instance", instance)) {
 		if b.Epoch >= before || b.Phase >= model.PhaseEnded {

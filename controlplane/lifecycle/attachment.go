@@ -109,7 +109,7 @@ func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 
 // guestGone settles attachments when a guest is no more: what was to leave it has, and what
 // was on its way will be there from the next start on. again says that the next one is about
-// to come, and will be told of.
+// to come, and will be reported.
 func guestGone(tx *store.Tx, instance string, again bool) error {
 	for i := range store.Interfaces.By(tx, "instance", instance) {
 		var err error

@@ -160,7 +160,7 @@ func TestSlots(t *testing.T) {
 		if err := store.CapacityReservations.Put(tx, r); err != nil {
 			return err
 		}
-		return TendReservation(tx, policy, "cr-1")
+		return ReconcileReservation(tx, policy, "cr-1")
 	})
 	if row().Available() != 3 || total() != 3*1024 {
 		t.Fatalf("%+v holds %d MiB", row(), total())
@@ -186,7 +186,7 @@ func TestSlots(t *testing.T) {
 		if err := store.Hosts.Put(tx, &h); err != nil {
 			return err
 		}
-		return TendReservation(tx, policy, "cr-1")
+		return ReconcileReservation(tx, policy, "cr-1")
 	})
 	if r := row(); r.Slots[host] != 0 || r.Available() != 2 || r.Used != 1 || total() != 2*1024 {
 		t.Fatalf("after the host closed: %+v holds %d MiB", r, total())

@@ -92,23 +92,23 @@ func PlaceAnew(tx *store.Tx, id string, policy schedule.Policy) error {
 		}
 		return nowhere(tx, i, old, why.String())
 	}
-	spot := place.Assignments[0]
-	if r := store.CapacityReservations.Get(tx, old.Reservation); spot.Reservation == "" && r != nil && r.State == model.ReservationActive && r.Available() > 0 {
-		spot.Reservation = r.ID
+	assignment := place.Assignments[0]
+	if r := store.CapacityReservations.Get(tx, old.Reservation); assignment.Reservation == "" && r != nil && r.State == model.ReservationActive && r.Available() > 0 {
+		assignment.Reservation = r.ID
 	}
-	spot.Why = fmt.Sprintf("%s could not start it (%s); %s", old.Host, old.Reason.Message, spot.Why)
-	if err := moveVolumes(tx, i, spot.Host); err != nil {
+	assignment.Why = fmt.Sprintf("%s could not start it (%s); %s", old.Host, old.Reason.Message, assignment.Why)
+	if err := moveVolumes(tx, i, assignment.Host); err != nil {
 		return err
 	}
 	next := *i
 	next.Epoch = next.NextEpoch()
 	if next.Placement.Chosen {
-		next.Placement.Partition = spot.Partition
+		next.Placement.Partition = assignment.Partition
 	}
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
-	if err := BeginIn(tx, &next, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot); err != nil {
+	if err := BeginIn(tx, &next, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment); err != nil {
 		return err
 	}
 	b := *Boot(tx, &next)

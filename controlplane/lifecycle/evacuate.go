@@ -18,7 +18,7 @@ const (
 	leavingTries  = 2
 )
 
-// byDrain is who asks for the migrations of a drain.
+// byDrain is the requester of the migrations of a drain.
 const byDrain = "drain"
 
 // Evacuated is what one look at a draining host has begun.

@@ -27,7 +27,7 @@ const codeDiskFull = "Server.InsufficientVolumeCapacity"
 // codeNoImage is what they say where no server has the image's file.
 const codeNoImage = "Client.InvalidSnapshot.NotFound"
 
-// blame holds a failed launch against a host.
+// blame counts a failed launch against a host.
 func blame(tx *store.Tx, host string, why model.Reason) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
@@ -42,7 +42,7 @@ func blame(tx *store.Tx, host string, why model.Reason) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// acquit forgets what is held against a host.
+// acquit forgets a host's failed launches.
 func acquit(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil || h.Failing == (model.Failing{}) {

@@ -12,7 +12,7 @@ import (
 
 func (w *world) host() model.Host { return *store.Hosts.Get(w.view(), "host-1") }
 
-// refusesRemoval holds an attempt to remove the host against the reason it is to give.
+// refusesRemoval checks that removing the host is refused with the reason.
 func (w *world) refusesRemoval(why string) {
 	err := w.try(func(tx *store.Tx) error { return Remove(tx, "host-1") })
 	if !apierr.Is(err, "DependencyViolation") || !strings.Contains(err.Error(), why) {

@@ -29,7 +29,7 @@ const (
 	StopLimit = 5 * time.Minute
 	// HibernateLimit is how long a host has to save a guest's memory.
 	HibernateLimit = 30 * time.Minute
-	// SilenceLimit is when users are told that a host does not carry out an end.
+	// SilenceLimit is when users see that a host does not carry out an end.
 	SilenceLimit = 10 * time.Minute
 	// TerminatedShown is how long a terminated instance is shown.
 	TerminatedShown = time.Hour
@@ -80,8 +80,8 @@ func Begin(tx *store.Tx, i *model.Instance, size Size, host, why string) error {
 
 // BeginIn is Begin for a boot that the scheduler gave a partition, or a slot of a capacity
 // reservation.
-func BeginIn(tx *store.Tx, i *model.Instance, size Size, spot schedule.Assignment) error {
-	return start(tx, i, newBoot(tx, i, i.Epoch, size, spot))
+func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment schedule.Assignment) error {
+	return start(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
 }
 
 // start writes an instance's new boot, and takes what it holds.
@@ -95,17 +95,17 @@ func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return forgetBoots(tx, i)
 }
 
-func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, spot schedule.Assignment) *model.Boot {
+func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment schedule.Assignment) *model.Boot {
 	now, machine, agent := tx.Now(), "", false
-	if h := store.Hosts.Get(tx, spot.Host); h != nil {
+	if h := store.Hosts.Get(tx, assignment.Host); h != nil {
 		machine, agent = h.Machine, slices.Contains(h.Features, model.FeatureGuestAgent)
 	}
 	return &model.Boot{
-		ID: model.BootID(i.ID, epoch), Instance: i.ID, Epoch: epoch, Host: spot.Host,
-		VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Network: size.Network, Created: now, LastChange: now, Placement: spot.Why,
-		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: spot.Host}},
+		ID: model.BootID(i.ID, epoch), Instance: i.ID, Epoch: epoch, Host: assignment.Host,
+		VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Network: size.Network, Created: now, LastChange: now, Placement: assignment.Why,
+		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: assignment.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
-		Group: i.Placement.GroupID, Partition: spot.Partition, Reservation: spot.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
+		Group: i.Placement.GroupID, Partition: assignment.Partition, Reservation: assignment.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
 	}
 }
 

@@ -91,7 +91,7 @@ func (w *world) wantState(id, state string) {
 	}
 }
 
-// wantUsage holds the host's usage against what its boots hold.
+// wantUsage compares the host's usage with what its boots hold.
 func (w *world) wantUsage() {
 	var want model.HostUsage
 	for b := range store.Boots.List(w.view()) {
@@ -428,7 +428,7 @@ func TestDeadlines(t *testing.T) {
 				t.Errorf("transition %q", w.instance("i").Transition)
 			}
 			if due := DueAt(w.view(), "i", time.Now()); !due.IsZero() {
-				t.Errorf("it is told again at %v", due)
+				t.Errorf("it is reported again at %v", due)
 			}
 			w.wantState("i", "stopping") // no second guest can start while this one may live
 		})

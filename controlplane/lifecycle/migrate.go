@@ -56,8 +56,8 @@ func Migrate(tx *store.Tx, id, to, by string, policy schedule.Policy) (*model.Bo
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return nil, err
 	}
-	spot := place.Assignments[0]
-	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
+	assignment := place.Assignments[0]
+	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.GuestAgent = old.GuestAgent
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
 	b.Move = model.Move{From: old.Host, Epoch: old.Epoch, By: by}

@@ -215,7 +215,7 @@ func TestCancelMove(t *testing.T) {
 	}
 }
 
-// TestNotMovable: what cannot move is told why.
+// TestNotMovable: a guest that cannot move is refused with the reason.
 func TestNotMovable(t *testing.T) {
 	w := movers(t)
 	for to, about := range map[string]string{"host-1": "is on", "host-3": "storage", "host-9": "no such host"} {

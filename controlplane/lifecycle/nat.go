@@ -90,7 +90,7 @@ func natWorks(n *model.NATGateway) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable
 }
 
-// NATDue returns when TendNAT has something to do if nothing else happens; zero is never.
+// NATDue returns when ReconcileNAT has something to do if nothing else happens; zero is never.
 // It may lie in the past.
 func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	n := Boxes(id).Get(r, id)
@@ -111,10 +111,10 @@ func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	return n.Deleted.Add(NATShown)
 }
 
-// TendNAT gives a NAT gateway a host, or another one if its own cannot do its work any
+// ReconcileNAT gives a NAT gateway a host, or another one if its own cannot do its work any
 // more, and forgets one that ended long ago. One whose host was removed while it ended has
 // ended.
-func TendNAT(tx *store.Tx, id string) error {
+func ReconcileNAT(tx *store.Tx, id string) error {
 	n := Boxes(id).Get(tx, id)
 	switch {
 	case n == nil:

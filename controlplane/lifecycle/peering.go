@@ -15,7 +15,7 @@ const (
 	PeeringShownLater = 2 * 24 * time.Hour // rejected or expired
 )
 
-// PeeringDue returns when TendPeering has something to do if nothing else happens; zero is
+// PeeringDue returns when ReconcilePeering has something to do if nothing else happens; zero is
 // never. It may lie in the past.
 func PeeringDue(r store.Reader, id string) time.Time {
 	p := store.Peerings.Get(r, id)
@@ -33,8 +33,8 @@ func PeeringDue(r store.Reader, id string) time.Time {
 	return time.Time{}
 }
 
-// TendPeering ends a request that nobody answered in time, and forgets what ended long ago.
-func TendPeering(tx *store.Tx, id string) error {
+// ReconcilePeering ends a request that nobody answered in time, and forgets what ended long ago.
+func ReconcilePeering(tx *store.Tx, id string) error {
 	due := PeeringDue(tx, id)
 	if due.IsZero() || tx.Now().Before(due) {
 		return nil

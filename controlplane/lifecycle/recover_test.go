@@ -46,7 +46,7 @@ func (w *world) recover(fenced bool) *model.Boot {
 }
 
 // TestRecover: the instance gets its next epoch on the host that has its storage, and
-// keeps its address; the old host is told to be done with the old one.
+// keeps its address; the old host is asked to release the old one.
 func TestRecover(t *testing.T) {
 	w := shared(t, nil)
 	address := store.Interfaces.Get(w.view(), "eni-i").PublicIP

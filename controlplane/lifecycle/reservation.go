@@ -128,7 +128,7 @@ func EndReservation(tx *store.Tx, id, state string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// ReservationDue returns when TendReservation has something to do if nothing else
+// ReservationDue returns when ReconcileReservation has something to do if nothing else
 // happens; zero is never. It may lie in the past. Room that is missing is looked for
 // whenever somebody asks.
 func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
@@ -158,9 +158,9 @@ func wanting(r store.Reader, row *model.CapacityReservation) int {
 	return n
 }
 
-// TendReservation ends a capacity reservation whose time has come, forgets one that
+// ReconcileReservation ends a capacity reservation whose time has come, forgets one that
 // ended long ago, and looks for room for slots that were lost with their hosts.
-func TendReservation(tx *store.Tx, policy schedule.Policy, id string) error {
+func ReconcileReservation(tx *store.Tx, policy schedule.Policy, id string) error {
 	row := store.CapacityReservations.Get(tx, id)
 	switch {
 	case row == nil:

@@ -71,8 +71,8 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
-	spot := schedule.Assignment{Host: old.Host, Partition: old.Partition, Reservation: old.Reservation, Why: "on its host again: " + r.Why}
-	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, spot)
+	assignment := schedule.Assignment{Host: old.Host, Partition: old.Partition, Reservation: old.Reservation, Why: "on its host again: " + r.Why}
+	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	if r.Count > 1 {
 		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
@@ -167,7 +167,7 @@ func begun(tx *store.Tx, b *model.Boot) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// late is what users are told of an instance that is not back.
+// late is what users read about an instance that is not back.
 func late(b *model.Boot) string {
 	return fmt.Sprintf("Server.InternalError: host %s has not started the guest again yet; it does as soon as it can", b.Host)
 }

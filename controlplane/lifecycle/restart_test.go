@@ -30,8 +30,8 @@ func (w *world) died(id string, byHost bool) {
 	})
 }
 
-// tend is what the control loop does with each instance.
-func (w *world) tend() {
+// reconcile is what the control loop does with each instance.
+func (w *world) reconcile() {
 	for i := range store.Instances.List(w.view()) {
 		if due := DueAt(w.view(), i.ID, time.Now()); !due.IsZero() && !due.After(time.Now()) {
 			w.update(func(tx *store.Tx) error { _, err := Settle(tx, i.ID); return err })
@@ -75,7 +75,7 @@ func TestWhatRanRunsAgain(t *testing.T) {
 			t.Errorf("the address was %v and is %v", was, now)
 		}
 		time.Sleep(gathering)
-		w.tend()
+		w.reconcile()
 		if b = w.present("i"); b.Waits() {
 			t.Errorf("it still waits: %+v", b)
 		}
@@ -105,7 +105,7 @@ func TestNotAllAtOnce(t *testing.T) {
 		}
 		want := func(ids ...string) {
 			t.Helper()
-			w.tend()
+			w.reconcile()
 			if got := w.begun(); !slices.Equal(got, ids) {
 				t.Fatalf("%v start, want %v", got, ids)
 			}
@@ -135,7 +135,7 @@ func TestCrashLoopEnds(t *testing.T) {
 			died := time.Now()
 			for w.state("i") == "running" && w.present("i").Waits() {
 				time.Sleep(time.Second)
-				w.tend()
+				w.reconcile()
 			}
 			if w.state("i") == "running" {
 				w.reported("i", w.instance("i").Epoch, model.PhaseRunning, "")
@@ -176,32 +176,32 @@ func TestPowerCutDuringTheRecovery(t *testing.T) {
 		w.died("i", true)
 		w.hostUp("host-1", false)
 		time.Sleep(30 * 24 * time.Hour)
-		w.tend()
+		w.reconcile()
 		if b := w.present("i"); !b.Waits() {
 			t.Fatalf("it was sent to a host that is down: %+v", b)
 		}
 		w.hostUp("host-1", true)
-		w.tend()
+		w.reconcile()
 		w.hostUp("host-1", false)
 		time.Sleep(30 * 24 * time.Hour)
-		w.tend()
+		w.reconcile()
 		w.wantState("i", "running")
 		if i := w.instance("i"); !strings.Contains(i.Transition, "has not started the guest again yet") {
-			t.Errorf("its user is told %q", i.Transition)
+			t.Errorf("its user reads %q", i.Transition)
 		}
 		w.reported("i", 2, model.PhaseEnded, model.EndFailed) // its disk is not mounted yet
 		w.hostUp("host-1", true)
 		time.Sleep(firstPause)
-		w.tend()
+		w.reconcile()
 		w.reported("i", 3, model.PhaseRunning, "")
 		if i := w.instance("i"); i.Transition != "" {
-			t.Errorf("it runs, and its user is told %q", i.Transition)
+			t.Errorf("it runs, and its user reads %q", i.Transition)
 		}
 		w.wantUsage()
 	})
 }
 
-// TestStoppedBeforeItsTurn: a user may stop what waits for its turn, and the host is told.
+// TestStoppedBeforeItsTurn: a user may stop what waits for its turn, and the host receives that.
 func TestStoppedBeforeItsTurn(t *testing.T) {
 	w := newWorld(t)
 	w.running("i", nil)
@@ -225,7 +225,7 @@ func TestRecoveredFromTheRecovery(t *testing.T) {
 			w.died("i", true)
 			if sent {
 				time.Sleep(gathering)
-				w.tend()
+				w.reconcile()
 			}
 			if b := w.present("i"); b.Waits() == sent {
 				t.Fatalf("sent: %v, but %+v", sent, b)

@@ -182,7 +182,7 @@ type Host struct {
 	Features   []string     `since:"4"` // such as FeatureSavedMemory
 }
 
-// Failing is what is held against a host on which launches fail.
+// Failing records the launches that failed on a host.
 type Failing struct {
 	Launches int    // in a row, that failed there and not for their own fault
 	Why      Reason // of the last one

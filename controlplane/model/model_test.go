@@ -3,7 +3,7 @@ package model
 import "testing"
 
 // TestStateOfExhaustive walks every combination of what is wanted, what came of the
-// boot and how far it is, and holds the derived state against the rules in words.
+// boot and how far it is, and checks the derived state against the rules in words.
 func TestStateOfExhaustive(t *testing.T) {
 	wants := []Desired{WantRunning, WantStopped, WantTerminated}
 	outcomes := []Outcome{{}, {Epoch: 1, Desired: WantStopped}, {Epoch: 1, Desired: WantTerminated}, {Epoch: 2, Desired: WantStopped}, {Epoch: 2, Desired: WantTerminated}}

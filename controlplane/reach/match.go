@@ -40,7 +40,7 @@ func entryMatches(e model.ACLEntry, h model.Header) bool {
 	return true
 }
 
-// matchesICMP holds an echo request, or the answer to one, against a type and a code.
+// matchesICMP checks an echo request, or the answer to one, against a type and a code.
 func matchesICMP(kind, code int, h model.Header) bool {
 	return kind == -1 || kind == h.ToPort && (code == -1 || code == 0)
 }
@@ -67,7 +67,7 @@ func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remot
 	return slices.ContainsFunc(prefixesOf(r, rule.CIDR, rule.PrefixList), func(p netip.Prefix) bool { return p.Contains(peer) })
 }
 
-// groups holds a packet against the groups of an interface: any rule of any lets it pass.
+// groups checks a packet against the groups of an interface: any rule of any lets it pass.
 func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote *model.Interface) bool {
 	if egress {
 		remote = w.holder(i.VPC, h.Destination)

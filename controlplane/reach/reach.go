@@ -429,7 +429,7 @@ func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet,
 	return true
 }
 
-// acl holds a packet against the ACL of a subnet.
+// acl checks a packet against the ACL of a subnet.
 func (w *walker) acl(subnet *model.Subnet, h model.Header, egress bool) bool {
 	w.crossed = append(w.crossed, crossing{subnet: subnet, header: h, egress: egress})
 	hop, passes := judgeACL(w.r, subnet, h, egress)

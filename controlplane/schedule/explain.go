@@ -17,7 +17,7 @@ type Explanation struct {
 	Strategy Strategy
 }
 
-// Reasons for which a host is passed over, in the order in which they are told.
+// Reasons for which a host is passed over, in the order in which they are reported.
 const (
 	noUp        = "down"
 	noClosed    = "cordoned or draining"

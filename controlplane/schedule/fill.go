@@ -15,14 +15,14 @@ func (p *placer) fill(z *zone) []Assignment {
 	var best []Assignment
 	tried := map[string]bool{}
 	for range maxRacks { // the rack with room for most
-		spots := p.try(z, tried)
-		if len(spots) > len(best) {
-			best = spots
+		assignments := p.try(z, tried)
+		if len(assignments) > len(best) {
+			best = assignments
 		}
-		if len(spots) == 0 || len(spots) == p.r.Max {
+		if len(assignments) == 0 || len(assignments) == p.r.Max {
 			break
 		}
-		h, _ := p.Get(spots[0].Host)
+		h, _ := p.Get(assignments[0].Host)
 		tried[h.Rack] = true
 	}
 	return best
@@ -31,16 +31,16 @@ func (p *placer) fill(z *zone) []Assignment {
 // filling is the work on one zone.
 type filling struct {
 	*placer
-	zone  string
-	group *members
-	slots []Slot
-	hand  []*inHand        // a heap, the best first
-	held  map[string]*Host // by id, as the boots placed so far leave them
-	next  func() (Host, bool)
-	fresh int // of hand, those without a boot of this request
-	seen  int
-	spots []Assignment
-	avoid map[string]bool // racks
+	zone        string
+	group       *members
+	slots       []Slot
+	hand        []*inHand        // a heap, the best first
+	held        map[string]*Host // by id, as the boots placed so far leave them
+	next        func() (Host, bool)
+	fresh       int // of hand, those without a boot of this request
+	seen        int
+	assignments []Assignment
+	avoid       map[string]bool // racks
 }
 
 type inHand struct {
@@ -69,10 +69,10 @@ func (p *placer) try(z *zone, avoid map[string]bool) []Assignment {
 	next, stop := iter.Pull(z.hosts)
 	defer stop()
 	f.next = next
-	for len(f.spots) < p.r.Max && (f.reserved() || !p.r.SlotsOnly && f.room()) {
+	for len(f.assignments) < p.r.Max && (f.reserved() || !p.r.SlotsOnly && f.room()) {
 		continue
 	}
-	return f.spots
+	return f.assignments
 }
 
 // reserved places the next boot in a slot, if one will do.
@@ -173,7 +173,7 @@ func (f *filling) pull(aside int) {
 		wanted = ahead
 	}
 	for f.fresh-aside < wanted {
-		if f.indexed && f.seen >= enough && len(f.spots) >= f.r.Min {
+		if f.indexed && f.seen >= enough && len(f.assignments) >= f.r.Min {
 			return
 		}
 		found, ok := f.next()
@@ -222,7 +222,7 @@ func (f *filling) take(h *inHand, partition int) {
 
 // put notes a boot. takesRoom is false for one in a slot, which is counted already.
 func (f *filling) put(h *Host, s Assignment, takesRoom bool) {
-	f.spots = append(f.spots, s)
+	f.assignments = append(f.assignments, s)
 	h.Boots++
 	if h.Trust == OnTrial {
 		h.Trust = Failing // until it is known how this one goes

@@ -227,7 +227,7 @@ func may(h Host, r Request) bool {
 	return h.Allocated == "" && h.Owner == ""
 }
 
-// holds puts boots on their hosts one by one, and holds each step against the rules.
+// holds puts boots on their hosts one by one, and checks each step against the rules.
 func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 	if n := len(p.Assignments); n > r.Max || n > 0 && n < r.Min {
 		t.Fatalf("placed %d, asked for %d to %d", n, r.Min, r.Max)
@@ -283,7 +283,7 @@ func holds(t *rapid.T, hosts List, policy Policy, r Request, p Placement) {
 	}
 }
 
-// grouped holds members, the newest last, against their group's rules.
+// grouped checks members, the newest last, against their group's rules.
 func grouped(t *rapid.T, g *Group, members []Member) {
 	last := members[len(members)-1]
 	inZone := 0

@@ -12,7 +12,7 @@ import (
 // decoding and before a dry run is answered or anything is done.
 type Authorizer interface {
 	// Authorize returns nil, or the refusal that the client gets. The call has the state by
-	// which to judge, and who asks: Identity.
+	// which to judge, and the caller: Identity.
 	Authorize(c *action.Call, want wire.Access) error
 }
 

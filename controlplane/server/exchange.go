@@ -142,7 +142,7 @@ func (c *exchange) try(ctx context.Context, in wire.Input) error {
 }
 
 // authenticate says who sent the request. A server that has just started may not have
-// replayed its log: nobody is told that a key is bad before all that was committed is here.
+// replayed its log: no key is refused as bad before all that was committed is here.
 func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identity, error) {
 	who, err := c.s.auth.Authenticate(c.r, body)
 	if err == nil || c.s.caughtUp.Load() {

@@ -107,7 +107,7 @@ func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err er
 	case errors.Is(err, store.ErrNotLeader), errors.Is(err, store.ErrUnknownOutcome):
 		return nil, err
 	}
-	refusal, _ := clientError(err) // what is only late may be tried again, here as on the server that was asked
+	refusal, _ := clientError(err) // what is only late may be tried again, here as on the server that got the request
 	return nil, refusal
 }
 

@@ -329,7 +329,7 @@ func TestStoreErrors(t *testing.T) {
 	}
 }
 
-// What is only late or lost its leader may be tried again, and the answer says so, on whichever server it was asked:
+// What is only late or lost its leader may be tried again, and the answer says so, whichever server got the call:
 // a launch has a client token, as EC2's clients send one by themselves.
 func TestALateLaunchMayBeTriedAgain(t *testing.T) {
 	const run = "Action=RunInstances&ImageId=ami-1&MinCount=1&MaxCount=1&ClientToken=t"

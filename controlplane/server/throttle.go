@@ -21,7 +21,7 @@ type Throttle struct {
 }
 
 // throttle holds the buckets of accounts. Their number is bounded by that of
-// accounts, as it is asked only for requests with a good signature.
+// accounts, as it is called only for requests with a good signature.
 type throttle struct {
 	limits Throttle
 	mu     sync.Mutex

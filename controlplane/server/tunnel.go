@@ -120,7 +120,7 @@ func (s *Server) serveTunnel(w http.ResponseWriter, r *http.Request) {
 	_ = ws.Close(websocket.StatusNormalClosure, "")
 }
 
-// openTunnel checks who asks, and whether they may, and connects to the guest. The endpoint has one tunnel more then.
+// openTunnel authenticates and authorizes the caller, and connects to the guest. The endpoint has one tunnel more then.
 func (c *exchange) openTunnel() (want wanted, guest io.ReadWriteCloser, err error) {
 	ctx, cancel := context.WithTimeout(c.r.Context(), openingTunnel)
 	defer cancel()

@@ -165,7 +165,7 @@ var (
 			return out
 		}}).Since(2)
 
-	// An index costs 20 to 50 bytes a row, and a write: of what there may be a million of, only those that are asked.
+	// An index costs 20 to 50 bytes a row, and a write: of what there may be a million of, only those that are read.
 	Instances = Define("instances", func(r *model.Instance) string { return r.ID },
 		by("account", func(r *model.Instance) string { return r.Account }),
 		by("reservation", func(r *model.Instance) string { return r.ReservationID }),

@@ -165,8 +165,8 @@ func (l *Logs) export(ctx context.Context, window string) (batch []byte, next st
 	return batch, next, err
 }
 
-// tend deletes what has expired, and the events of deleted streams, four times a day. Readers leave them out before that.
-func (l *Logs) tend(ctx context.Context) error {
+// maintain deletes what has expired, and the events of deleted streams, four times a day. Readers leave them out before that.
+func (l *Logs) maintain(ctx context.Context) error {
 	if time.Since(l.swept) < 6*time.Hour {
 		return nil
 	}

@@ -221,8 +221,8 @@ func (m *Metrics) export(ctx context.Context, window string) ([]byte, string, er
 	return b, "", err
 }
 
-// tend sums up the hours for which no more samples can come.
-func (m *Metrics) tend(ctx context.Context) error {
+// maintain sums up the hours for which no more samples can come.
+func (m *Metrics) maintain(ctx context.Context) error {
 	file := filepath.Join(m.dir, "summed-up")
 	text, _ := os.ReadFile(file)
 	next, _ := strconv.ParseInt(string(text), 10, 64) // without it, all is done again

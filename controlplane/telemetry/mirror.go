@@ -23,8 +23,8 @@ type engine interface {
 	apply(batch []byte, again bool) (windows []string, err error)
 	// export returns a part of a window as a batch, and the name of the next part, if there is one.
 	export(ctx context.Context, window string) (batch []byte, next string, err error)
-	// tend does what time brings.
-	tend(ctx context.Context) error
+	// maintain does what time brings.
+	maintain(ctx context.Context) error
 	close() error
 }
 
@@ -193,7 +193,7 @@ func (m *Mirror) copyFrom(ctx context.Context, id string, ask Peer, q *Question)
 func (m *Mirror) Run(ctx context.Context, peers func() map[string]Peer) {
 	var all sync.WaitGroup
 	all.Go(func() { every(ctx, time.Minute, func() { m.warn(ctx, m.turn()) }) })
-	all.Go(func() { every(ctx, 10*time.Minute, func() { m.warn(ctx, m.engine.tend(ctx)) }) })
+	all.Go(func() { every(ctx, 10*time.Minute, func() { m.warn(ctx, m.engine.maintain(ctx)) }) })
 	type follower struct {
 		sync.Mutex // held while it copies: a server that is slow holds up no other
 		Question

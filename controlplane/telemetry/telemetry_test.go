@@ -110,7 +110,7 @@ func TestOldSamplesAreSummedUp(t *testing.T) {
 	}
 	for _, days := range []int{0, 15, 16, 63, 400} {
 		m.now = func() time.Time { return then.Add(time.Hour).AddDate(0, 0, days) }
-		must(t, m.tend(t.Context()))
+		must(t, m.maintain(t.Context()))
 		has(t, m, "100 4950 0 99")
 	}
 	m.now = func() time.Time { return then.AddDate(0, 0, 456) }
@@ -139,7 +139,7 @@ func TestLogEventsAreCopiedOnceAndExpire(t *testing.T) {
 	if err != nil || !slices.Equal(got, events) {
 		t.Fatalf("%d events, %v", len(got), err)
 	}
-	must(t, b.tend(t.Context()))
+	must(t, b.maintain(t.Context()))
 	testkit.Wait(t, time.Minute, "old events to go", func() bool {
 		left, err := b.Extents(t.Context(), "g")
 		return err == nil && left["s"] == model.LogExtent{Group: "g", First: first + 4000, Last: first + 4499, Ingested: first, Bytes: 500}

@@ -57,7 +57,7 @@ func (c *Courier) Run(ctx context.Context) {
 	}
 }
 
-// Deliver brings what was asked until a time.
+// Deliver brings the calls until a time.
 func (c *Courier) Deliver(ctx context.Context, until time.Time) {
 	for t := range store.Trails.List(c.DB.Stale()) {
 		if !t.Logging {

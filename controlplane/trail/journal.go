@@ -1,4 +1,4 @@
-// Package trail keeps what was asked of the API: who, what, when, from where, and how it ended. Each
+// Package trail keeps the calls of the API: who, what, when, from where, and how it ended. Each
 // server writes down the calls that it answered, in a folder a day and a file an account, and
 // lookups ask all servers.
 package trail

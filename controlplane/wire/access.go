@@ -4,7 +4,7 @@ package wire
 type Access struct {
 	Action string // ec2:RunInstances
 	// Resources says what the call is about. It is called only for those whose policies have to
-	// be asked. None: the action is about no resource, and policies have "*".
+	// be evaluated. None: the action is about no resource, and policies have "*".
 	Resources func() []Resource
 }
 

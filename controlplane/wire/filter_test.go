@@ -115,7 +115,7 @@ func TestFilterErrors(t *testing.T) {
 	}
 }
 
-// TestGlobIsTheRegexp holds the matcher against regexp's, over a small alphabet so
+// TestGlobIsTheRegexp compares the matcher with regexp's, over a small alphabet so
 // that patterns do match.
 func TestGlobIsTheRegexp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

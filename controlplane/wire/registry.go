@@ -272,7 +272,7 @@ func (a *Action[C]) HasDryRun() bool { _, has := a.newInput().AsksDryRun(); retu
 func (a *Action[C]) HasToken() bool { _, has := a.newInput().Idempotency(); return has }
 
 // Awaits has a registered action answer only when something has come about that its change began:
-// arrived is asked again and again with the id that the call left in Made, for as long as clients wait.
+// arrived is called again and again with the id that the call left in Made, for as long as clients wait.
 func Awaits[C any](r *Registry[C], name string, arrived func(C, string) bool) {
 	r.must(name).awaits = arrived
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// NodeStatus is what a node is seen to do.
+// NodeStatus is the observed state of a node.
 type NodeStatus struct {
 	Node
 	Pid    int    // of its init; 0 if it is off

@@ -103,7 +103,7 @@ func TestImagesAreFetchedOnce(t *testing.T) {
 			time.Sleep(10 * time.Second)
 		}
 		if err := f.problem("b"); !errors.Is(err, no) {
-			t.Errorf("people are told %v", err)
+			t.Errorf("people read %v", err)
 		}
 		slow = func(context.Context, string) error { return nil }
 		if err := f.image(t.Context(), "b", get); err != nil || f.problem("b") != nil {

@@ -135,7 +135,7 @@ func TestWhatIsKept(t *testing.T) {
 	}
 }
 
-// TestWhoIsFollowed: a host follows who knows at least what it was told, who says nothing of
+// TestWhoIsFollowed: a host follows who knows at least what it has received, who says nothing of
 // that, and, once, whomever the operator wants it to.
 func TestWhoIsFollowed(t *testing.T) {
 	w := newWorld(t)

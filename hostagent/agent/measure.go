@@ -115,7 +115,7 @@ func (a *Agent) measure(ctx context.Context) {
 				continue
 			}
 			ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
-			if used, err := h.CPUTime(ctx, b.InstanceId); err == nil { // a guest that cannot be asked has a gap
+			if used, err := h.CPUTime(ctx, b.InstanceId); err == nil { // a guest that cannot be measured has a gap
 				values := map[string]float64{}
 				m.share(values, b, "CPUUtilization", used)
 				m.add(b.InstanceId, began, values)

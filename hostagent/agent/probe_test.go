@@ -99,7 +99,7 @@ func (l *looked) End(_ context.Context, port int) (probe.WatchResult, error) {
 
 func (l *looked) Close() { l.closed.Store(true) }
 
-// looker is a host's network whose watches see what they are told to.
+// looker is a host's network whose watches see what the test sets.
 type looker struct {
 	*hostnet.Simulated
 	did  probe.WatchResult

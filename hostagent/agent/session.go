@@ -166,7 +166,7 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 	}
 }
 
-// underlay is the host's address for tunnels, as the servers are told of it.
+// underlay is the host's address for tunnels, as it is reported to the servers.
 func (c *Config) underlay() string {
 	if !c.Underlay.IsValid() {
 		return ""
@@ -174,7 +174,7 @@ func (c *Config) underlay() string {
 	return c.Underlay.String()
 }
 
-// migration is where other hosts reach this one, as the servers are told of it.
+// migration is where other hosts reach this one, as it is reported to the servers.
 func (c *Config) migration() string {
 	if c.Peers == nil {
 		return ""

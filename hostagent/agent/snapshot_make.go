@@ -125,7 +125,7 @@ func (s *snapshots) together(ctx context.Context, of string, g snapshot.Guest) (
 	return out
 }
 
-// rebootLimit is how long a guest that is told to reboot has for it, before a snapshot is made all the same.
+// rebootLimit is how long a guest that is asked to reboot has for it, before a snapshot is made all the same.
 const rebootLimit = 5 * time.Minute
 
 // rebooted reports whether a guest has rebooted since a moment was asked for. Its firmware runs then, and

@@ -55,7 +55,7 @@ func (s *steps) forget(instance string) {
 	maps.DeleteFunc(s.seen, func(key string, _ []*agentpb.Step) bool { return strings.HasPrefix(key, instance+"/") })
 }
 
-// more reports whether a console's log was written to since the last time that it was asked.
+// more reports whether a console's log was written to since the last time that this was called.
 func (s *steps) more(instance string) bool {
 	changed := s.agent.lastSaid(instance)
 	if changed.IsZero() {

@@ -75,7 +75,7 @@ func (t *templates) ready(id string) bool {
 // clone makes the root volume of a fast launch as a copy of its template. Without one the volume is made as any other.
 func (t *templates) clone(want *agentpb.Volume) {
 	b := t.a.set.Boot(want.InstanceId)
-	if b.GetRootVolume() != want.Id || want.Exists || want.Coming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory) {
+	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory) {
 		return
 	}
 	if err := t.a.cfg.Images.Clone(t.volume(b.Memory), want.Id); err != nil {

@@ -54,7 +54,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 			return fmt.Errorf("let QEMU read images: %w", err)
 		}
 	}
-	if want.Snapshot != "" && !want.Coming {
+	if want.Snapshot != "" && !want.Incoming {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
 	_, err := v.a.cfg.Images.Get(want.ImageDigest)
@@ -93,7 +93,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	if want.From != nil || want.To != "" {
 		return none, boot.ErrNotYet // the servers say when it is this host's
 	}
-	if want.Exists && !want.Coming {
+	if want.Exists && !want.Incoming {
 		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
 			return none, noFile(volume)
 		} else if err != nil {
@@ -120,7 +120,7 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	}
 	driver := v.a.cfg.Images.Driver(want.Id)
 	switch {
-	case want.Snapshot != "" && !want.Coming: // else the guest brings it along
+	case want.Snapshot != "" && !want.Incoming: // else the guest brings it along
 		err = v.a.snapshots.fromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
 		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
@@ -213,7 +213,7 @@ func (a *Agent) tellVolumes(b *agentpb.Boot) {
 		impaired = stalled
 	}
 	for _, id := range assigned.VolumesOf(b) {
-		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Coming && (id == b.RootVolume || a.exec.Has(b.InstanceId, id)) {
+		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || a.exec.Has(b.InstanceId, id)) {
 			a.tellVolume(v, impaired)
 		}
 	}
@@ -226,7 +226,7 @@ func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.
 // file as it is, and may have done so already.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.set.Volume(volume)
-	if want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
+	if want == nil || want.Exists || want.Incoming || v.a.cfg.Storage != "" {
 		return nil
 	}
 	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
@@ -241,7 +241,7 @@ func (v localVolumes) Abandon(volume string) error {
 
 // drop removes the file of a volume that another host has.
 func (a *Agent) drop(volume string) error {
-	if have := a.set.Volume(volume); have != nil && !have.Coming {
+	if have := a.set.Volume(volume); have != nil && !have.Incoming {
 		return nil
 	}
 	return a.deleteVolume(volume)
@@ -258,7 +258,7 @@ func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dr
 
 // Abandon implements boot.Volumes.
 func (v simVolumes) Abandon(volume string) error {
-	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Coming || v.a.cfg.Storage != "" {
+	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.cfg.Storage != "" {
 		return nil
 	}
 	return v.a.deleteVolume(volume)
@@ -343,7 +343,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 // grow makes the file of a volume as large as it is to be, unless a guest has it: then that is the
 // hypervisor's.
 func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
-	if a.cfg.Images == nil || want.Coming || want.To != "" {
+	if a.cfg.Images == nil || want.Incoming || want.To != "" {
 		return nil
 	}
 	have, err := a.describe(ctx, want)

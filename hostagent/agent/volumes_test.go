@@ -38,11 +38,11 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 		t.Fatal(err)
 	}
 	seq := uint64(0)
-	volume := func(exists, coming bool) (string, error) {
+	volume := func(exists, incoming bool) (string, error) {
 		t.Helper()
 		seq++
 		item := &agentpb.Item{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{
-			Id: id, ImageDigest: image.Digest, SizeGib: 1, InstanceId: instance, Exists: exists, Coming: coming,
+			Id: id, ImageDigest: image.Digest, SizeGib: 1, InstanceId: instance, Exists: exists, Incoming: incoming,
 		}}}
 		if _, err := a.set.Apply(&agentpb.Update{Complete: true, Seq: seq, Put: []*agentpb.Item{item}}); err != nil {
 			t.Fatal(err)

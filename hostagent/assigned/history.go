@@ -10,7 +10,7 @@ import (
 // A server whose log was lost has a good certificate and an empty cloud. Hosts tell it by what
 // it knows: the cluster's id, and how far its state has come.
 
-// errForgot says that a server knows less than this host was told before.
+// errForgot says that a server knows less than this host has received before.
 var errForgot = errors.New("it has forgotten what this host was told, or is of another cluster")
 
 // Knows returns nil if who has that history knows at least what this host was last told. A

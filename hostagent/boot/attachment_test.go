@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// What is told of attachments is what the guest has: an interface is attached when it has its
+// What is reported of attachments is what the guest has: an interface is attached when it has its
 // link, and detached when the guest has let it go.
 func TestAttachmentsAreToldAsTheGuestHasThem(t *testing.T) {
 	w := newWorld(t.TempDir())
@@ -82,7 +82,7 @@ func TestAGuestThatLetsNothingGo(t *testing.T) {
 	}
 }
 
-// Volumes are told as attached when the guest has them, and as detached when it has let them go;
+// Volumes are reported as attached when the guest has them, and as detached when it has let them go;
 // or, by force, when what it still has leads to no file. Neither a volume that cannot be had nor a
 // guest that lets nothing go holds up another.
 func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {

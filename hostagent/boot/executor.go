@@ -32,7 +32,7 @@ type Executor struct {
 	Memories   Memories // nil: guests are simulated, and have no memory to save
 	// Hint has an instance reconciled soon; nil: it is when its wait is over.
 	Hint func(instance string)
-	// Ready is asked before a guest's first instruction: ErrNotYet if somebody is still to see its
+	// Ready is called before a guest's first instruction: ErrNotYet if somebody is still to see its
 	// disks as they were before that. Nil: nobody is.
 	Ready func(b *agentpb.Boot) error
 	// Alone says that nobody else touches this host's guests, and that all of it ends at once: a plan

@@ -111,7 +111,7 @@ func TestTheGuestsOwnEndIsTold(t *testing.T) {
 			// It is not started again, also by an agent that was restarted.
 			w.restart()
 			wantStatus(t, mustSettle(t, w, boot(1, running)), 1, PhaseReleased, c.cause)
-			// Stopping what has ended changes no cause that was told.
+			// Stopping what has ended changes no cause that was reported.
 			wantStatus(t, mustSettle(t, w, boot(1, ended)), 1, PhaseReleased, c.cause)
 		})
 	}

@@ -215,11 +215,11 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	case r.Resuming && (o.Guest == nil || o.Guest.State == hypervisor.Ended):
 		return append(steps, finish(o, o.ending(want))...)
 	case r.Incoming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
-		return append(steps, coming(want, o)...) // it was to end when it had moved: it runs, to be asked
+		return append(steps, planIncoming(want, o)...) // it was to end when it had moved: it runs, to be asked
 	case want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero():
 		return append(steps, stop(want, o)...)
 	case r.Incoming != nil && r.Arrived.IsZero():
-		return append(steps, coming(want, o)...)
+		return append(steps, planIncoming(want, o)...)
 	case r.Incoming != nil && !r.Resumed && (o.Guest == nil || o.Guest.State != hypervisor.Running):
 		return append(steps, arrived(want, o)...)
 	case r.Resuming || o.Guest != nil && o.Guest.State == hypervisor.Running:

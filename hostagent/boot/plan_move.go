@@ -30,9 +30,9 @@ const (
 	OpDrop    Op = "drop"    // remove the volumes' files, if they are another host's now
 )
 
-// coming brings a boot that another host's guest moves to as far as to where it can
+// planIncoming brings a boot that another host's guest moves to as far as to where it can
 // arrive, and no further.
-func coming(want *agentpb.Boot, o Observed) []Step {
+func planIncoming(want *agentpb.Boot, o Observed) []Step {
 	r, g := o.Record, o.Guest
 	step := func(op Op) Step { return Step{Op: op, Epoch: r.Epoch} }
 	switch {

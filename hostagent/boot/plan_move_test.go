@@ -23,8 +23,8 @@ func TestPlanMove(t *testing.T) {
 	comes, came := boot(3, running), boot(3, running)
 	comes.From = from
 	ended, destroyed := boot(3, agentpb.Boot_WANT_ENDED), boot(3, agentpb.Boot_WANT_DESTROYED)
-	coming := func(r *Record) { r.Incoming = &IncomingMigration{Host: "host-a", Epoch: 2} }
-	arrived := func(r *Record) { coming(r); r.Arrived = at }
+	incoming := func(r *Record) { r.Incoming = &IncomingMigration{Host: "host-a", Epoch: 2} }
+	arrived := func(r *Record) { incoming(r); r.Arrived = at }
 	goes, stays := boot(3, running), boot(3, running)
 	goes.To = &agentpb.To{Epoch: 4, Host: "host-b", Address: "b:1"}
 	stays.To = &agentpb.To{Epoch: 4, Host: "host-b", Cancel: true}
@@ -44,20 +44,20 @@ func TestPlanMove(t *testing.T) {
 	}{
 		{"a guest is to come: all is made ready, and nothing started", comes, Observed{},
 			"accept epoch 3; image epoch 3; volume epoch 3; network epoch 3; tap tap00000000001 (eni-00000000001); tap tap00000000002 (eni-00000000002); receive epoch 3; " + await},
-		{"it is on its way: it is not touched", comes, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost(), Expected: true}, await},
-		{"nobody waits for it any more in this process, and it is there", comes, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()}, await},
-		{"somebody resumed it by hand while the source may run", comes, Observed{Record: rec(3, coming), Guest: on, Taps: inHost(), Expected: true},
+		{"it is on its way: it is not touched", comes, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost(), Expected: true}, await},
+		{"nobody waits for it any more in this process, and it is there", comes, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost()}, await},
+		{"somebody resumed it by hand while the source may run", comes, Observed{Record: rec(3, incoming), Guest: on, Taps: inHost(), Expected: true},
 			"destroy epoch 3: it ran before it had arrived; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"its process here died", comes, Observed{Record: rec(3, coming), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: inHost(), Expected: true},
+		{"its process here died", comes, Observed{Record: rec(3, incoming), Guest: guest(3, hypervisor.Ended, hypervisor.EndCrashed), Taps: inHost(), Expected: true},
 			"end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"it is not to come any more: it ends, and its disk goes", destroyed, Observed{Record: rec(3, func(r *Record) { coming(r); r.Volume = "vol-1" }), Guest: paused, Taps: inHost(), Expected: true},
+		{"it is not to come any more: it ends, and its disk goes", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume = "vol-1" }), Guest: paused, Taps: inHost(), Expected: true},
 			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
-		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { coming(r); r.Volume, r.Incoming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), Expected: true},
+		{"the same on shared storage: the disk is the source's", destroyed, Observed{Record: rec(3, func(r *Record) { incoming(r); r.Volume, r.Incoming.Shared = "vol-1", true }), Guest: paused, Taps: inHost(), Expected: true},
 			"destroy epoch 3: asked to end it at once; end epoch 3: asked; forget epoch 3; " + deleteTaps + "release epoch 3"},
-		{"nobody assigns it any more: it never ran", nil, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()},
+		{"nobody assigns it any more: it never ran", nil, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost()},
 			"destroy epoch 3: it never ran here, and is not to come any more; end epoch 3: failed; forget epoch 3; " + deleteTaps + "drop epoch 3; release epoch 3"},
 
-		{"it is this boot now: network, taps, and it runs", came, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost(), NetworkReady: true},
+		{"it is this boot now: network, taps, and it runs", came, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost(), NetworkReady: true},
 			"arrive epoch 3; network epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 		{"what is to leave a guest comes along with it", detaching(comesAlong(from), 1, agentpb.Interface_ASKED), Observed{},
 			"accept epoch 3; image epoch 3; volume epoch 3; network epoch 3; tap tap00000000001 (eni-00000000001); tap tap00000000002 (eni-00000000002); receive epoch 3; " + await},
@@ -65,13 +65,13 @@ func TestPlanMove(t *testing.T) {
 			Observed{Record: rec(3, arrived), Guest: paused, Taps: map[string]TapState{"eni-00000000001": TapInHost}},
 			"network epoch 3; attach tap00000000001 (eni-00000000001); resume epoch 3; seen epoch 3"},
 		{"the agent died after it had arrived", came, Observed{Record: rec(3, arrived), Guest: paused, Taps: attached()}, "network epoch 3; resume epoch 3; seen epoch 3"},
-		{"it was lost when the source had let go: nothing is started from its disk", came, Observed{Record: rec(3, coming), Taps: inHost()},
+		{"it was lost when the source had let go: nothing is started from its disk", came, Observed{Record: rec(3, incoming), Taps: inHost()},
 			"arrive epoch 3; end epoch 3: crashed; " + deleteTaps + "release epoch 3"},
 		{"its tap is gone: it has no network, and cannot be started over", came, Observed{Record: rec(3, arrived), Guest: paused, NetworkReady: true},
 			"destroy epoch 3: its tap is gone; end epoch 3: crashed; forget epoch 3; release epoch 3"},
 		{"it cannot be resumed", came, Observed{Record: rec(3, func(r *Record) { arrived(r); r.Arrived, r.Resuming = at.Add(-time.Minute), true }), Guest: paused, Taps: attached(), NetworkReady: true},
 			"destroy epoch 3: it did not run within 1m0s; end epoch 3: crashed; forget epoch 3; " + deleteTaps + "release epoch 3"},
-		{"it was stopped on its way: it runs, to be asked", ended, Observed{Record: rec(3, coming), Guest: paused, Taps: inHost()},
+		{"it was stopped on its way: it runs, to be asked", ended, Observed{Record: rec(3, incoming), Guest: paused, Taps: inHost()},
 			"arrive epoch 3; network epoch 3; " + attach + "resume epoch 3; seen epoch 3"},
 
 		{"a guest is to go", goes, Observed{Record: rec(3, ran), Guest: on, Taps: attached()}, "go epoch 3, as 4; " + wait},

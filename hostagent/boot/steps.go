@@ -268,7 +268,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 }
 
 // resume saves the intent first: from then on the guest may have run, and is never
-// started again. That it does run is told before the next step saves it.
+// started again. That it does run is reported before the next step saves it.
 func (t *task) resume(ctx context.Context, s Step) error {
 	if err := t.guard(); err != nil {
 		return err

@@ -379,12 +379,12 @@ func (w *world) falselyTold(b *agentpb.Boot, s *agentpb.BootStatus) error {
 			}
 			open := at != hypervisor.Gone && w.served[i.Id] || w.taps[i.Id] != TapAbsent && at == hypervisor.Gone
 			if a.State == agentpb.AttachmentStatus_DETACHED && open {
-				return fmt.Errorf("%s is told to be detached: the guest has it %v, its tap is %v, served %v", i.Id, at, w.taps[i.Id], w.served[i.Id])
+				return fmt.Errorf("%s is reported as detached: the guest has it %v, its tap is %v, served %v", i.Id, at, w.taps[i.Id], w.served[i.Id])
 			}
 		}
 		for _, d := range b.Disks {
 			if at := w.disk(d.VolumeId); d.Attachment == a.Id && (at == hypervisor.Up) != (a.State == agentpb.AttachmentStatus_ATTACHED) {
-				return fmt.Errorf("%s is told to be %v: the guest has it %v", d.VolumeId, a.State, at)
+				return fmt.Errorf("%s is reported as %v: the guest has it %v", d.VolumeId, a.State, at)
 			}
 		}
 	}

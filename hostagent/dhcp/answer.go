@@ -140,7 +140,7 @@ func replyFrame(req, rep *dhcpv4.DHCPv4, g guest) frame {
 	return f
 }
 
-// resolvers are the DNS servers that the guest is told: those that the VPC's options name.
+// resolvers are the DNS servers that the guest gets: those that the VPC's options name.
 // A server that sends no options has the VPC's own, at its base plus two.
 func resolvers(vpc *agentpb.VPC) []netip.Addr {
 	options := vpc.GetDhcp()

@@ -75,7 +75,7 @@ func (w *world) told() []string {
 	return append([]string{}, w.steps...)
 }
 
-// script is what the clients call: it notes all it is told, and configures the link.
+// script is what the clients call: it notes all it receives, and configures the link.
 const script = `#!/bin/sh
 env >> %[1]s/env.$$
 case "$1$reason" in
@@ -97,7 +97,7 @@ func clientDir(t *testing.T) (dir, path string) {
 	return dir, path
 }
 
-// noted is what the script was told in the first event whose name ends so.
+// noted is what the script received in the first event whose name ends so.
 func noted(t *testing.T, dir, event string) map[string]string {
 	t.Helper()
 	var found []string

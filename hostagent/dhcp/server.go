@@ -23,7 +23,7 @@ import (
 )
 
 // StepAnswered is the step that Config.Step is called with when a boot's first address was
-// acknowledged. It is told at each acknowledgement of a new lease; renewals are not.
+// acknowledged. It is called at each acknowledgement of a new lease; renewals are not.
 const StepAnswered = "dhcp-answered"
 
 const (
@@ -222,7 +222,7 @@ func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 	return g, g.fill(vpc, seg.SubnetID)
 }
 
-// Lease is what an interface on a segment is told when it asks, for people.
+// Lease is what an interface on a segment gets when it asks, for people.
 func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	g, ok := s.lookup(seg, mac)
 	if !ok {

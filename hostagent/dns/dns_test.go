@@ -217,7 +217,7 @@ func TestOtherVPCsNamesAreNotTold(t *testing.T) {
 		t.Errorf("another VPC's address: %v", m)
 	}
 	if n := up.asked.Load(); n != 0 {
-		t.Errorf("private names were asked outside %d times", n)
+		t.Errorf("private names were forwarded %d times", n)
 	}
 }
 

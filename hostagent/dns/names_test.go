@@ -76,7 +76,7 @@ func TestNamesOfAnInterface(t *testing.T) {
 	}
 }
 
-// questions counts what is answered to who asks from an address.
+// questions counts what is answered to queries from an address.
 type questions struct {
 	dns.ResponseWriter
 	from    netip.Addr

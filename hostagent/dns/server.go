@@ -56,7 +56,7 @@ type Config struct {
 	// made by fn stay there.
 	InNamespace func(vpcID string, fn func() error) error
 	// Resolvers are the host's, as address and port; empty is those of
-	// /etc/resolv.conf, which is read again when it changes. They are asked from the
+	// /etc/resolv.conf, which is read again when it changes. They are queried from the
 	// namespace of the calling process.
 	Resolvers []string
 	// ResolvConf is read instead of /etc/resolv.conf.

@@ -34,7 +34,7 @@ type zoneSet struct {
 	seen    uint64 // of the names of interfaces, what the agent told last
 	domain  string // fully qualified, lower case; empty if none
 	public  string // of public names, likewise
-	own     string // the domain that its instances are told they are in, if that is another one
+	own     string // the domain that its instances get by DHCP, if that is another one
 	forward map[string][]record
 	reverse map[string][]string // in-addr.arpa name -> host names
 	above   map[string]int      // names within the domain that have no records, and how many below them do
@@ -47,7 +47,7 @@ type record struct {
 	said int
 }
 
-// news is what the agent knows of the names of a VPC's interfaces since it was asked last: see VPCs.Names.
+// news is what the agent knows of the names of a VPC's interfaces since the last call: see VPCs.Names.
 type news func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool)
 
 // set takes the VPC, when it is another than before, and the names that came and went. One

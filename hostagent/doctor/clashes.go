@@ -222,7 +222,7 @@ func (h *host) guestsAtShutdown() (what string) {
 
 var onShutdown = regexp.MustCompile(`(?m)^ON_SHUTDOWN=["']?(\w+)`)
 
-// clock checks what guests are told of the time.
+// clock checks the time that guests get.
 func (h *host) clock(_ context.Context, _ Config) Check {
 	c := Check{Name: "clock", Status: Pass, Detail: "synchronized: guests may follow it"}
 	ask := h.synchronized

@@ -67,7 +67,7 @@ func TestWayOut(t *testing.T) {
 	expect(t, h.wayOut(t.Context(), Config{}), Warn, "by tun7, a VPN", "leave the default route")
 }
 
-// Tailscale with an exit node, and others, have a table that is asked before the main one.
+// Tailscale with an exit node, and others, have a table that is consulted before the main one.
 func TestPoolTakenByAnotherTable(t *testing.T) {
 	ns, h := place(t)
 	cfg := Config{PublicPool: netip.MustParsePrefix("198.19.0.0/16"), Prefix: "mica"}

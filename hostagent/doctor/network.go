@@ -231,7 +231,7 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 		c.Fix = "choose another range with --public-pool"
 		return c
 	}
-	// VPNs have routing tables of their own, which are asked before the one above.
+	// VPNs have routing tables of their own, which are consulted before the one above.
 	to, outside := h.deviceTo(ctx, cfg.PublicPool.Addr().Next()), h.deviceTo(ctx, somewhere)
 	ours := slices.ContainsFunc(h.routes(), func(r route) bool { return r.dst == cfg.PublicPool.Masked() })
 	if to != "" && !strings.HasPrefix(to, plan.GatewayPattern(cfg.Prefix)) && (to != outside || ours) {

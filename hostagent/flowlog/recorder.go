@@ -2,7 +2,7 @@
 // them to files of the host.
 //
 // What is accepted is read from connection tracking's counters, again and again: what grew
-// since the last look is what flowed. What is rejected is told packet by packet. Records are
+// since the last look is what flowed. What is rejected is reported packet by packet. Records are
 // gathered by interface, the two ends and the protocol over an interval, as EC2 does.
 package flowlog
 

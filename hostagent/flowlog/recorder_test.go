@@ -53,7 +53,7 @@ func want(t *testing.T, files []File, lines ...string) {
 	}
 }
 
-// Counters' growth is told once, from both interfaces' sides, in the interval in which it
+// Counters' growth is recorded once, from both interfaces' sides, in the interval in which it
 // was seen; what flowed before the log began is not.
 func TestAcceptedIsWhatGrew(t *testing.T) {
 	r := NewRecorder()

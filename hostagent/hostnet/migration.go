@@ -63,7 +63,7 @@ func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 	return out
 }
 
-// announcements are when the neighbours on the uplink are told of what has moved here: a
+// announcements are when addresses that have moved here are announced on the uplink: a
 // router may not believe the first so soon after it heard from the other host.
 var announcements = []time.Duration{0, 1200 * time.Millisecond, 2 * time.Second}
 

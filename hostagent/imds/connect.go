@@ -67,11 +67,11 @@ func (v *vpc) getConnectKeys(w http.ResponseWriter, r *http.Request, c *caller, 
 func names(m map[string]string) string { return strings.Join(slices.Sorted(maps.Keys(m)), "\n") }
 
 // connectKeys asks the server, one question of a guest at a time.
-func (v *vpc) connectKeys(ctx context.Context, c *caller, instance string, anew bool) (*agentpb.ConnectKeysReply, error) {
+func (v *vpc) connectKeys(ctx context.Context, c *caller, instance string, fresh bool) (*agentpb.ConnectKeysReply, error) {
 	c.connect.mu.Lock()
 	defer c.connect.mu.Unlock()
 	now := v.cfg.Now()
-	if !anew && c.connect.have != nil && now.Sub(c.connect.asked) < connectFresh {
+	if !fresh && c.connect.have != nil && now.Sub(c.connect.asked) < connectFresh {
 		return c.connect.have, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, askingRole)

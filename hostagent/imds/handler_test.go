@@ -319,10 +319,10 @@ func TestSameAddressInTwoVPCs(t *testing.T) {
 	w := httptest.NewRecorder()
 	s.Handler("vpc-0other").ServeHTTP(w, r)
 	if got, _ := io.ReadAll(w.Body); string(got) != twin.InstanceId {
-		t.Errorf("the other VPC's guest was told %q", got)
+		t.Errorf("the other VPC's guest got %q", got)
 	}
 	if _, body := ask(s, addrA, "GET", idPath); body != testID {
-		t.Errorf("the first VPC's guest was told %q", body)
+		t.Errorf("the first VPC's guest got %q", body)
 	}
 }
 

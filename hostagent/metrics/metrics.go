@@ -50,5 +50,5 @@ func (s *Services) NTP(synchronized bool) {
 
 // HypervisorUp registers the gauge of whether libvirt answers.
 func HypervisorUp(reg prometheus.Registerer, up func() float64) {
-	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "mica_agent_hypervisor_up", Help: "1 if libvirt answered the last time that it was asked."}, up))
+	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "mica_agent_hypervisor_up", Help: "1 if libvirt answered the last time that it was called."}, up))
 }

@@ -189,7 +189,7 @@ func state(t *testing.T, h *carrier) string {
 }
 
 // TestGo: all of the guest arrives, paused on both hosts, and the source's ends when that
-// is told to let go.
+// is asked to let go.
 func TestGo(t *testing.T) {
 	p := newPair(t)
 	p.expect(hostA)

@@ -88,7 +88,7 @@ type caller struct {
 	once    sync.Once
 }
 
-// errGone says that the other host cannot be asked any more.
+// errGone says that the other host cannot be reached any more.
 var errGone = errors.New("the connection to the other host ended")
 
 func newCaller(c net.Conn, cancel context.CancelCauseFunc) *caller {

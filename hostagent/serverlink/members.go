@@ -38,7 +38,7 @@ func (u *Link) Accept(who pki.Identity) error {
 		return fmt.Errorf("%v %w", who, ErrRemoved)
 	}
 	if keys := u.kept.Keys[who.ID]; len(keys) > 0 && !slices.Contains(keys, who.Key) {
-		return fmt.Errorf("%v has another key than this host was told. If it lost its pki folder, and no other server is there: run `mica host follow` here", who)
+		return fmt.Errorf("%v has another key than this host knows. If it lost its pki folder, and no other server is there: run `mica host follow` here", who)
 	}
 	return nil
 }

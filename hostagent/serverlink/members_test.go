@@ -12,7 +12,7 @@ import (
 )
 
 // TestWhomAHostListensTo: nobody who was removed, and no server by another key than the cluster
-// says. What it was told outlives its agent.
+// says. What it has learned outlives its agent.
 func TestWhomAHostListensTo(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
 	if err != nil {

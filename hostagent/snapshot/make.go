@@ -40,7 +40,7 @@ type Job struct {
 
 	Begun    func() // the moment is fixed: what is written from now on is not in the snapshot
 	Progress func(percent int)
-	Wanted   func() bool                   // is asked now and then
+	Wanted   func() bool                   // is called now and then
 	Done     func(stored int64, err error) // is called once
 
 	last moment

@@ -27,7 +27,7 @@ type Client struct {
 }
 
 // Dial opens an export of the NBD server at a unix socket. A bitmap is a dirty bitmap's name: what it
-// does not have did not change. When ctx ends the connection does, and what was asked fails.
+// does not have did not change. When ctx ends the connection does, and pending requests fail.
 func Dial(ctx context.Context, socket, export, bitmap string) (*Client, error) {
 	c, err := (&net.Dialer{}).DialContext(ctx, "unix", socket)
 	if err != nil {

@@ -54,5 +54,5 @@ const (
 	stateZero  = 2 // of base:allocation
 )
 
-// maxRead is the largest piece that a client may ask for; QEMU is told, and cuts what is larger.
+// maxRead is the largest piece that a client may ask for; QEMU learns it at the start, and splits what is larger.
 const maxRead = 4 << 20

@@ -75,7 +75,7 @@ func law(all []pkg) []Rule {
 	return out
 }
 
-// TestImports holds every import against the law.
+// TestImports checks every import against the law.
 func TestImports(t *testing.T) {
 	all := packages(t)
 	rules := law(all)

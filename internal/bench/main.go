@@ -142,7 +142,7 @@ func run(ctx context.Context, only string, quick bool, write func([]byte) (int, 
 
 func (b bench) judge(ours, baseline float64) result {
 	r := result{Name: b.name, Ours: ours, Baseline: baseline, Ratio: ours / baseline, Bar: b.bar, Better: b.better}
-	r.OK = r.Ratio <= b.bar || b.bar == 0 // without a bar it is told, not judged
+	r.OK = r.Ratio <= b.bar || b.bar == 0 // without a bar it is printed, not judged
 	if b.better == "higher" {
 		r.OK = r.Ratio >= b.bar
 	}

@@ -26,7 +26,7 @@ const pauseBar = 500 * time.Millisecond
 
 // migrationPause moves an idle guest of 256 MiB there and back between two hosts of a lab,
 // whose disks are their own, and returns the median of the longest times in which it did
-// not answer, and the bar. It is asked every five milliseconds, from outside.
+// not answer, and the bar. It is polled every five milliseconds, from outside.
 func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 	dir, err := os.MkdirTemp("", "mbench")
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 const seed = 7
 
 // placements returns how many placements a second there are in clouds of two sizes, by
-// turns. Both begin as full, and the same is asked of both.
+// turns. Both begin as full, and both get the same calls.
 func placements(quick bool, hosts, others int) (ours, baseline float64, err error) {
 	clouds := make([]*placebench.Cloud, 2)
 	for i, n := range []int{hosts, others} {

@@ -279,7 +279,7 @@ func TestOneTokenDuringLeaderChange(t *testing.T) {
 }
 
 // TestRollingRestart: every server is restarted, one after the other, under load. Nothing
-// is lost, no answer is unknown to who asks a server that stays, and guests stay.
+// is lost, no answer is unknown to a client of a server that stays, and guests stay.
 func TestRollingRestart(t *testing.T) {
 	c := Start(t, 3, 2)
 	id := c.launch()

@@ -149,7 +149,7 @@ func TestAHostDoesNotListenToARemovedServer(t *testing.T) {
 	c := Start(t, 3, 1)
 	host := c.Agents[0]
 	_, out := c.Leader()
-	out.Must("CreateKeyPair", "KeyName", "k", "KeyType", "ed25519") // so that it has all that the host was told
+	out.Must("CreateKeyPair", "KeyName", "k", "KeyType", "ed25519") // so that it has all that the host has received
 	c.live().MustCLI("cluster", "remove", out.ID())
 	testkit.Wait(t, patience, "the host to hear of it", func() bool { return strings.Contains(host.kept(t), `"Removed":["`+out.ID()) })
 	out.Stop()

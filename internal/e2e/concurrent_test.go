@@ -233,7 +233,7 @@ func (w *crowd) check() {
 }
 
 // wrong lists the instances that are not what was acknowledged, and those of which nobody
-// was told.
+// was answered.
 func (w *crowd) wrong() []string {
 	left := maps.Clone(w.wants)
 	var out []string
@@ -241,7 +241,7 @@ func (w *crowd) wrong() []string {
 		want, told := left[i.ID]
 		switch {
 		case !told:
-			out = append(out, fmt.Sprintf("%s was told to nobody; its token is %q", i.ID, i.Token))
+			out = append(out, fmt.Sprintf("%s is in no answer; its token is %q", i.ID, i.Token))
 		case i.State != want:
 			out = append(out, fmt.Sprintf("%s is %s, not %s: %s", i.ID, i.State, want, i.Reason))
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// TestConsoleEdits: what the launch form shows for boto3 launches the same. Details are changed in place, and who comes second is told.
+// TestConsoleEdits: what the launch form shows for boto3 launches the same. Details are changed in place, and who comes second gets a message.
 func TestConsoleEdits(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.ImportTiny()

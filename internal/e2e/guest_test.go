@@ -171,7 +171,7 @@ echo PROBE done`, s.PrivateIP, "169.254.169.254", Region)
 	m.livePaths(other, server, web)
 }
 
-// livePaths holds the model's word for what passes between the two guests against a
+// livePaths compares the model's verdict on what passes between the two guests with a
 // kernel's, and against that of one where somebody added a rule.
 func (m *Mica) livePaths(client, server, group string) {
 	m.t.Helper()
@@ -348,7 +348,7 @@ func crash(t *testing.T, m *Mica, id string) {
 	}
 }
 
-// TestDownLeavesNothing holds the host after `mica down` against the host before.
+// TestDownLeavesNothing compares the host after `mica down` with the host before.
 func TestDownLeavesNothing(t *testing.T) {
 	testkit.NeedRoot(t)
 	before := ours(HostObjects(t))

@@ -189,7 +189,7 @@ type breaking struct {
 	files  http.Dir
 	mu     sync.Mutex
 	broke  map[string]bool
-	lately int // broken off since brokeOff was asked
+	lately int // broken off since brokeOff was called
 }
 
 // brokeOff returns how many downloads broke off since the last time.

@@ -54,7 +54,7 @@ assert stat("Lab", "heat", "Sum") == cw.list_metrics()["Metrics"] == logs.descri
 fails("ResourceNotFoundException", logs.get_log_events, **stream)`)
 }
 
-// TestGuestMetrics: a real guest that works is seen to, and an alarm on its processor stops it.
+// TestGuestMetrics: a real guest's work shows in its metrics, and an alarm on its processor stops it.
 func TestGuestMetrics(t *testing.T) {
 	if os.Getenv("MICA_LOADING") == "" {
 		t.Skip("it keeps a processor busy for minutes: make soak runs it")

@@ -19,7 +19,7 @@ import (
 // TestRestartWithManyGuests: agents and libvirtds are restarted while guests run, a few in
 // `make test`, MICA_LAB_GUESTS in `make soak`. None of them is touched. What their groups let
 // in goes on to get in and nothing else does, and their metadata is away for less than a
-// second: that is measured, and held against only where the number of guests was given, as a
+// second: that is measured, and checked only where the number of guests was given, as a
 // machine may be busy.
 func TestRestartWithManyGuests(t *testing.T) {
 	n, err := strconv.Atoi(os.Getenv("MICA_LAB_GUESTS"))

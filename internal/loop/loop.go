@@ -1,4 +1,4 @@
-// Package loop runs level-triggered reconciliation. A loop is told which key may be
+// Package loop runs level-triggered reconciliation. A loop receives hints which key may be
 // wrong, never what happened to it; it looks, and makes it right. Hints only cut
 // latency: a resync walks every key, desired or observed, so what no hint told is
 // found by the same path.

@@ -208,7 +208,7 @@ func refusing(action string) possible {
 	return 0
 }
 
-// history is what users did and were told.
+// history is users' calls and their answers.
 type history struct {
 	mu    sync.Mutex
 	began time.Time

@@ -331,7 +331,7 @@ func (s *heard) RecvMsg(m any) error {
 	return nil
 }
 
-// boot returns what the host was told of an instance's boot, or nil.
+// boot returns what the host has received of an instance's boot, or nil.
 func (h *host) boot(instance string, epoch int64) *agentpb.Boot {
 	h.mu.Lock()
 	defer h.mu.Unlock()

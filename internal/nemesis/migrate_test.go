@@ -114,7 +114,7 @@ func (m *machine) Receive(ctx context.Context, spec hypervisor.Spec, route hyper
 	return a, err
 }
 
-// arrives is told of each guest that begins to come from another host. It is paused, so
+// arrives is called with each guest that begins to come from another host. It is paused, so
 // that it may be there beside the one that runs.
 func (w *witness) arrives(h *host, spec hypervisor.Spec) {
 	w.mu.Lock()

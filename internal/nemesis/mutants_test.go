@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// mutant is a mistake in the product, and the room it is in. The harness must find it.
+// mutant is a mistake in the product, and the file it is in. The harness must find it.
 type mutant struct {
 	name, file string
 	old, with  string
@@ -47,7 +47,7 @@ var mutants = []mutant{
 		"s.soil(h.part(of))", "if h.parts[of] == nil {\n\t\t\t\ts.soil(h.part(of))\n\t\t\t}"},
 	{"rows that were read are not looked at again", "controlplane/dispatch/sets.go",
 		"r := s.readers[m]", "r := s.readers[m+1]"},
-	{"an interface that goes is not told", "controlplane/dispatch/stream.go",
+	{"an interface that goes is not sent", "controlplane/dispatch/stream.go",
 		"} else if was.visible(h.id) {\n\t\t\tdel[key]", "} else if was.visible(h.id) && false {\n\t\t\tdel[key]"},
 	{"a host forgets what it has appended", "hostagent/assigned/journal.go",
 		"for len(b)-at >= recordHead {", "for len(b)-at >= recordHead && len(out) < 3 {"},
@@ -80,25 +80,37 @@ func TestMutants(t *testing.T) {
 	}
 }
 
+// TestMutantsStillApply fails as soon as code that a mutant changes is moved or rewritten.
+func TestMutantsStillApply(t *testing.T) {
+	for _, m := range mutants {
+		t.Run(m.name, func(t *testing.T) { m.applied(t, "../..") })
+	}
+}
+
+// applied returns the text of the mutant's file with the mistake in it.
+func (m mutant) applied(t *testing.T, root string) string {
+	whole, err := os.ReadFile(filepath.Join(root, m.file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if n := strings.Count(string(whole), m.old); n != 1 {
+		t.Fatalf("%s has %q %d times: update the mutant", m.file, m.old, n)
+	}
+	return strings.Replace(string(whole), m.old, m.with, 1)
+}
+
 // violation is how the harness tells of one.
 var violation = regexp.MustCompile(`seed \d+ at [^:]+: .*|panic: .*|line \d+, .*|more than .*`)
 
 func (m mutant) run(t *testing.T, root string) {
 	file := filepath.Join(root, m.file)
-	whole, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := strings.Count(string(whole), m.old); n != 1 {
-		t.Fatalf("%s has %q %d times: the mutant is to be brought up to date", m.file, m.old, n)
-	}
 	dir := t.TempDir()
 	changed, overlay := filepath.Join(dir, "changed.go"), filepath.Join(dir, "overlay.json")
 	text, err := json.Marshal(map[string]any{"Replace": map[string]string{file: changed}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, content := range map[string]string{changed: strings.Replace(string(whole), m.old, m.with, 1), overlay: string(text)} {
+	for name, content := range map[string]string{changed: m.applied(t, root), overlay: string(text)} {
 		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}

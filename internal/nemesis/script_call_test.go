@@ -215,7 +215,7 @@ func (s *script) expect(a words) error {
 					}
 				}
 			}
-			why = fmt.Sprintf("hosts were told of %d of %d", n, len(ids))
+			why = fmt.Sprintf("hosts received %d of %d", n, len(ids))
 			return n == len(ids)
 		}
 	case s.w.of(a.word(0)) != nil:

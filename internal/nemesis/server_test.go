@@ -87,7 +87,7 @@ func (s *server) start(bootstrap bool) {
 	s.begin(&s.disk, bootstrap)
 }
 
-// forget runs the server without its log, as one of an older program that is told to begin a
+// forget runs the server without its log, as one of an older program that is started to begin a
 // cluster does.
 func (s *server) forget() {
 	s.stop()
@@ -125,7 +125,7 @@ func (s *server) begin(disk *simdisk.Disk, bootstrap bool) {
 // assemble connects the subsystems and starts the loops.
 func (s *server) assemble(p *process) {
 	log := s.c.log.With("server", s.name)
-	d := &dispatch.Server{Name: s.name, Lease: hostLease, Leader: p.place}
+	d := &dispatch.Server{Name: s.name, Lease: hostLease, Leader: p.leader}
 	parts, err := assembly.New(assembly.Config{
 		Node: p.node, Log: log, Now: s.now, Hosts: d, Ensure: s.c.ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region}, Log: log}, Callers: anyone{},
@@ -150,8 +150,8 @@ func (s *server) assemble(p *process) {
 	}
 }
 
-// place says where agents are served: by the leader alone.
-func (p *process) place() (here bool, leader string, changed <-chan struct{}) {
+// leader says where agents are served: by the leader alone.
+func (p *process) leader() (here bool, leader string, changed <-chan struct{}) {
 	soon := make(chan struct{})
 	time.AfterFunc(50*time.Millisecond, func() { close(soon) })
 	if p.node.Leader() {

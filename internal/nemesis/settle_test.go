@@ -155,7 +155,7 @@ func (c *cluster) unequal() (why []string) {
 	return why
 }
 
-// acknowledged: whatever a user was told of is there.
+// acknowledged: whatever an answer has named is there.
 func (c *cluster) acknowledged(w *workload) {
 	leader := c.leader()
 	if leader == nil {
@@ -167,7 +167,7 @@ func (c *cluster) acknowledged(w *workload) {
 	for token, m := range w.made {
 		for _, id := range m.ids {
 			if i := store.Instances.Get(v, id); i == nil || i.ReservationID != m.reservation || i.ClientToken != token {
-				c.fail("a client was told of %s in %s by token %s, and there is %+v", id, m.reservation, token, i)
+				c.fail("an answer named %s in %s by token %s, and there is %+v", id, m.reservation, token, i)
 			}
 		}
 	}

@@ -22,7 +22,7 @@ type witness struct {
 	ran map[string]*host // boots whose guest was let run, by instance and epoch
 }
 
-// started is told of each guest that was not there before.
+// started is called with each guest that was not there before.
 func (w *witness) started(h *host, spec hypervisor.Spec) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -46,7 +46,7 @@ func (w *witness) started(h *host, spec hypervisor.Spec) {
 	}
 }
 
-// resumed is told of each guest that may run from now on.
+// resumed is called with each guest that may run from now on.
 func (w *witness) resumed(h *host, instance string, epoch int64) {
 	w.mu.Lock()
 	w.ran[model.BootID(instance, epoch)] = h
@@ -96,7 +96,7 @@ func (c *cluster) follow(ctx context.Context, name string, node *consensus.Node)
 	}
 }
 
-// check holds one version against what must always be so.
+// check checks one version against what must always be so.
 func (s *states) check(server string, v store.View) {
 	bad := func(format string, args ...any) {
 		s.c.fail("%s at version %d: %s", server, v.Version().Rev, fmt.Sprintf(format, args...))

@@ -141,7 +141,7 @@ func (u *user) look(token string) {
 	case a.ok():
 		u.w.h.add(u.n, began, opIn{token: token, action: "DescribeInstances", n: len(m.ids)}, opOut{states: inOrder(m.ids, all)})
 	case !a.unknown && !a.again():
-		u.c.fail("DescribeInstances of %v, which a client was told of: %s %s", m.ids, a.code, a.message)
+		u.c.fail("DescribeInstances of %v, which an answer has named: %s %s", m.ids, a.code, a.message)
 	}
 }
 
@@ -173,7 +173,7 @@ func (u *user) move(token, action string) {
 	case a.code == "IncorrectInstanceState":
 		u.w.h.add(u.n, began, in, opOut{code: a.code})
 	case a.code == "InvalidInstanceID.NotFound":
-		u.c.fail("%s of %s, which a client was told of: %s", action, m.ids[in.which], a.message)
+		u.c.fail("%s of %s, which an answer has named: %s", action, m.ids[in.which], a.message)
 	}
 	if action == "TerminateInstances" && (a.ok() || a.unknown) {
 		u.w.end(token)

@@ -105,7 +105,7 @@ func TestJoinerKnowsTheClusterByDigest(t *testing.T) {
 	if _, err := shake(t, server.ServerConfig([]string{"p"}, everybody), joiner(other.Digest())); err == nil {
 		t.Error("another cluster's digest fits")
 	}
-	// Showing the right root beside a certificate of one's own proves nothing.
+	// Showing the right root beside a self-made certificate proves nothing.
 	liar := member(t, other, Identity{Role: RoleServer, ID: "server-1"}, time.Hour)
 	cert := *liar.now.Load().cert
 	cert.Certificate = [][]byte{cert.Certificate[0], server.now.Load().root.Raw}

@@ -93,7 +93,7 @@ func (n *Network) Reset(a, b string) {
 	}
 }
 
-// Kill is the end of a node's process: nobody listens there, and its peers are told so.
+// Kill is the end of a node's process: nobody listens there, and its peers notice it.
 func (n *Network) Kill(node string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -32,7 +32,7 @@ func pair(t testing.TB, n *Network) (a, b net.Conn) {
 	return a, b
 }
 
-// TestConn holds a connection against what net.Conn promises.
+// TestConn checks a connection against what net.Conn promises.
 func TestConn(t *testing.T) {
 	nettest.TestConn(t, func() (a, b net.Conn, stop func(), err error) {
 		n := New(1)

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// seen gathers what a watch is told.
+// seen gathers what a watch receives.
 type seen struct {
 	mu       sync.Mutex
 	ended    []conntrack.Flow

@@ -92,7 +92,7 @@ func TestPublicAddresses(t *testing.T) {
 		t.Error("a guest without a public address got out")
 	}
 	// A neighbour's public address is an outside address too: rules that name a
-	// group do not apply there, and it sees the public address of who asks.
+	// group do not apply there, and it sees the public address of the sender.
 	if !a1.reaches("10.9.0.11:23") || a1.reaches(pub1+":23") {
 		t.Error("the rule that names the group must hold for private addresses and for them only")
 	}

@@ -58,7 +58,7 @@ func (e *InUseError) Error() string {
 func (o Owner) mayBeMica() bool { return o.PID == 0 || o.uid == 0 || o.uid == os.Geteuid() }
 
 const (
-	// takeOver is how long LockHost waits for a process that was told to end, or was killed.
+	// takeOver is how long LockHost waits for a process that was asked to end, or was killed.
 	takeOver  = 3 * time.Second
 	lookAgain = 50 * time.Millisecond
 )

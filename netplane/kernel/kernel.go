@@ -6,7 +6,7 @@
 // Links, addresses, routes, neighbours, set members and tracked connections go over
 // netlink; the content of chains goes through iptables-restore, a transaction a table, but
 // for public addresses, whose rules change with each launch (translate.go).
-// Whether somebody else touched the rules is asked of nf_tables' generation number,
+// Whether somebody else touched the rules is read from nf_tables' generation number,
 // so that looking again costs no process.
 package kernel
 

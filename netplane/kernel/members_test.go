@@ -98,7 +98,7 @@ func TestTunnelPorts(t *testing.T) {
 	l.a.host.TunnelPort = 8472
 	l.a.host.VPCs[0].Remotes[0].Port = 0
 	if d, err := plan.Build(l.a.host); err != nil || len(d.Warnings) != 1 || !strings.Contains(d.Warnings[0], hostB) {
-		t.Errorf("nobody is told that an older host does not reach this one: %q, %v", d.Warnings, err)
+		t.Errorf("no warning says that an older host does not reach this one: %q, %v", d.Warnings, err)
 	}
 }
 

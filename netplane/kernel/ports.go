@@ -33,9 +33,9 @@ var portFlags = []nlmsg.PortFlag{
 
 // portState is what bridges of the calling thread's namespace know of their ports.
 type portState struct {
-	flags map[int]map[int]byte // by index of the device, then by attribute
-	fdb   map[int][]netlink.Neigh
-	far   map[string]int // ports of tunnels' entries, by farKey
+	flags    map[int]map[int]byte // by index of the device, then by attribute
+	fdb      map[int][]netlink.Neigh
+	fdbPorts map[string]int // ports of tunnels' entries, by fdbKey
 
 	qdiscs map[int][]netlink.Qdisc
 }
@@ -81,7 +81,7 @@ func observePorts() (portState, error) {
 		}
 	}
 	entries, far, err := listFDB()
-	s.far = far
+	s.fdbPorts = far
 	for _, e := range entries {
 		s.fdb[e.LinkIndex] = append(s.fdb[e.LinkIndex], e)
 	}

@@ -11,7 +11,7 @@ import (
 // reach the kernel only with the next look at everything.
 func TestEveryFieldIsCompared(t *testing.T) {
 	t.Run("neighbours", func(t *testing.T) { eachField(t, sameNeighbour) })
-	t.Run("entries of tunnels", func(t *testing.T) { eachField(t, sameFar) })
+	t.Run("entries of tunnels", func(t *testing.T) { eachField(t, sameFDBEntry) })
 	t.Run("ports", func(t *testing.T) { eachField(t, samePort) })
 }
 

@@ -51,7 +51,7 @@ func (s *site) vpc(id string) *plan.VPC {
 	return &s.vpcs[slices.IndexFunc(s.vpcs, func(v plan.VPC) bool { return v.ID == id })]
 }
 
-// view is what of the site one host is told.
+// view is what of the site one host receives.
 func (s *site) view(host int) []plan.VPC {
 	needed := map[string]bool{}
 	for _, v := range s.vpcs {
@@ -266,7 +266,7 @@ func (c cell) String() string {
 	return fmt.Sprintf("%s (%s) -> %s protocol %d port %d", c.from, c.src, c.dst, c.protocol, c.port)
 }
 
-// probe is the cell as the model is asked.
+// probe is the cell as a question to the model.
 func (c cell) probe() plan.Probe {
 	return plan.Probe{VPC: c.vpc, Src: c.src, Dst: c.dst, Protocol: c.protocol, SrcPort: 40000, DstPort: c.port, ICMPType: 8}
 }

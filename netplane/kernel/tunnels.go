@@ -74,7 +74,7 @@ func (k *Kernel) applyTunnel(link, bridge netlink.Link, t plan.Tunnel, ports por
 	for _, f := range t.Entries {
 		macs = append(macs, f.MAC)
 	}
-	if err := k.applyFar(index, t, ports.fdb[index], ports.far, namespace); err != nil {
+	if err := k.applyFar(index, t, ports.fdb[index], ports.fdbPorts, namespace); err != nil {
 		return err
 	}
 	if err := k.applyStatic(index, t.Name, macs, ports.fdb[index], namespace); err != nil {
@@ -119,8 +119,8 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 			continue
 		}
 		to, _ := netip.AddrFromSlice(e.IP.To4())
-		is := plan.FDBEntry{MAC: e.HardwareAddr, Host: to, Port: cmp.Or(ports[farKey(e)], t.Port)}
-		if slices.ContainsFunc(t.Entries, func(f plan.FDBEntry) bool { return sameFar(f, is) }) {
+		is := plan.FDBEntry{MAC: e.HardwareAddr, Host: to, Port: cmp.Or(ports[fdbKey(e)], t.Port)}
+		if slices.ContainsFunc(t.Entries, func(f plan.FDBEntry) bool { return sameFDBEntry(f, is) }) {
 			have[e.HardwareAddr.String()] = is
 			continue
 		}
@@ -136,10 +136,10 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 		}
 	}
 	for _, f := range t.Entries {
-		if sameFar(have[f.MAC.String()], f) {
+		if sameFDBEntry(have[f.MAC.String()], f) {
 			continue
 		}
-		if err := k.setFar(index, t.Name, f, namespace); err != nil {
+		if err := k.setFDBEntry(index, t.Name, f, namespace); err != nil {
 			return err
 		}
 	}
@@ -149,8 +149,8 @@ func (k *Kernel) applyFar(index int, t plan.Tunnel, list []netlink.Neigh, ports 
 // ndaPort is the attribute of an entry whose packets go to another port than the device's.
 const ndaPort = 6
 
-// setFar says where the packets to a MAC go. The library knows no ports of entries.
-func (k *Kernel) setFar(index int, tunnel string, f plan.FDBEntry, namespace string) error {
+// setFDBEntry says where the packets to a MAC go. The library knows no ports of entries.
+func (k *Kernel) setFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.do(fmt.Sprintf("tell that %s is at %s by %s%s", f.MAC, f.At(), tunnel, in(namespace)), func() error {
 		req := nl.NewNetlinkRequest(unix.RTM_NEWNEIGH, unix.NLM_F_CREATE|unix.NLM_F_REPLACE|unix.NLM_F_ACK)
 		req.AddData(&netlink.Ndmsg{
@@ -164,8 +164,8 @@ func (k *Kernel) setFar(index int, tunnel string, f plan.FDBEntry, namespace str
 	})
 }
 
-// farKey tells entries of tunnels apart.
-func farKey(e netlink.Neigh) string {
+// fdbKey tells entries of tunnels apart.
+func fdbKey(e netlink.Neigh) string {
 	return fmt.Sprint(e.LinkIndex, " ", e.HardwareAddr, " ", e.IP)
 }
 
@@ -196,15 +196,15 @@ func listFDB() ([]netlink.Neigh, map[string]int, error) {
 		}
 		for _, a := range attrs {
 			if a.Attr.Type == ndaPort && len(a.Value) == 2 {
-				ports[farKey(*e)] = int(binary.BigEndian.Uint16(a.Value))
+				ports[fdbKey(*e)] = int(binary.BigEndian.Uint16(a.Value))
 			}
 		}
 	}
 	return list, ports, nil
 }
 
-// forgetFar takes both entries of a MAC away: where it is, and that its port may send it.
-func (k *Kernel) forgetFar(index int, tunnel string, f plan.FDBEntry, namespace string) error {
+// deleteFDBEntry takes both entries of a MAC away: where it is, and that its port may send it.
+func (k *Kernel) deleteFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.do(fmt.Sprintf("forget %s at %s by %s%s", f.MAC, f.Host, tunnel, in(namespace)), func() error {
 		entry := netlink.Neigh{LinkIndex: index, Family: unix.AF_BRIDGE, Flags: netlink.NTF_SELF, HardwareAddr: f.MAC, IP: f.Host.AsSlice()}
 		if err := netlink.NeighDel(&entry); err != nil {

@@ -166,12 +166,12 @@ func samePort(a, b plan.Port) bool { return reflect.DeepEqual(a, b) }
 
 func portName(p plan.Port) string { return p.Name }
 
-// sameNeighbour and sameFar are for thousands of entries, which reflection would be slow for.
+// sameNeighbour and sameFDBEntry are for thousands of entries, which reflection would be slow for.
 func sameNeighbour(a, b plan.Neighbour) bool {
 	return a.Link == b.Link && a.IP == b.IP && bytes.Equal(a.MAC, b.MAC)
 }
 
-func sameFar(a, b plan.FDBEntry) bool {
+func sameFDBEntry(a, b plan.FDBEntry) bool {
 	return a.Host == b.Host && a.Port == b.Port && bytes.Equal(a.MAC, b.MAC)
 }
 
@@ -404,7 +404,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 // amendTunnel tells a tunnel of what came to other hosts, moved between them, or went.
 func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace string) error {
 	mac := func(f plan.FDBEntry) string { return string(f.MAC) }
-	gone, added := differences(was.Entries, t.Entries, sameFar, mac)
+	gone, added := differences(was.Entries, t.Entries, sameFDBEntry, mac)
 	if len(gone)+len(added) == 0 {
 		return nil
 	}
@@ -418,7 +418,7 @@ func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace st
 		moved[mac(f)] = true
 	}
 	for _, f := range added {
-		if err := k.setFar(index, t.Name, f, namespace); err != nil {
+		if err := k.setFDBEntry(index, t.Name, f, namespace); err != nil {
 			return err
 		}
 		if moved[mac(f)] {
@@ -433,7 +433,7 @@ func (k *Kernel) amendTunnel(links linksByName, was, t plan.Tunnel, namespace st
 		if !moved[mac(f)] {
 			continue
 		}
-		if err := k.forgetFar(index, t.Name, f, namespace); err != nil {
+		if err := k.deleteFDBEntry(index, t.Name, f, namespace); err != nil {
 			return err
 		}
 	}

@@ -7,10 +7,10 @@ import (
 )
 
 // chainACL judges packets that cross a subnet's border, in both directions and without a
-// memory: it comes before connection tracking is asked.
+// memory: it comes before connection tracking is consulted.
 const chainACL = "acl"
 
-// open says that the ACL lets everything pass, so that nothing needs to be asked.
+// open says that the ACL lets everything pass, so that nothing needs to be checked.
 func (a ACL) open() bool {
 	all := func(list []ACLEntry) bool {
 		return len(list) > 0 && list[0].Allow && list[0].Protocol == ProtocolAll && list[0].CIDR.Bits() == 0

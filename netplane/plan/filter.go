@@ -142,7 +142,7 @@ func (n *nsBuilder) bridgedRules() []string {
 	return out
 }
 
-// serviceRules let guests ask for DHCP, DNS, metadata and the time. Who asks is known by its
+// serviceRules let guests ask for DHCP, DNS, metadata and the time. The sender is known by its
 // address, so that the pair is checked here even without SourceDestCheck.
 func (n *nsBuilder) serviceRules() []string {
 	out := []string{"-s 0.0.0.0/32 -p udp -m udp --sport 68 --dport 67 -j ACCEPT"}

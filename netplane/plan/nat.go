@@ -45,7 +45,7 @@ func (n *nsBuilder) natBox(i Interface) NATBox {
 }
 
 func boxTables(i Interface) []Table {
-	if i.Balancer { // its security groups are asked in the VPC's namespace
+	if i.Balancer { // its security groups are checked in the VPC's namespace
 		return []Table{{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "ACCEPT"},
 			{Name: "FORWARD", Policy: "DROP", Rules: []string{"-m conntrack --ctstate DNAT -j ACCEPT"}},

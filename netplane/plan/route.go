@@ -145,7 +145,7 @@ func (n *nsBuilder) buildRoutes() {
 	}
 }
 
-// route is a hop as the kernel is told of it.
+// route is a hop in the kernel's terms.
 func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
 	r := Route{To: h.Route}
 	switch h.Kind {

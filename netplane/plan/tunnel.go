@@ -32,7 +32,7 @@ func (h Host) tunnelPorts() []int {
 }
 
 // guardTunnels lets in the packets of tunnels from hosts alone that have a share in a VPC
-// that is here. Without a tunnel nothing is asked about that port, and other software's
+// that is here. Without a tunnel nothing is checked for that port, and other software's
 // tunnels pass where they can be told from ours.
 func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
 	vnis = slices.DeleteFunc(vnis, func(v int) bool { return v <= 0 || v >= 1<<24 })

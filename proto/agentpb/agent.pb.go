@@ -1195,7 +1195,7 @@ func (x *Welcome) GetHistory() *History {
 }
 
 // History is a cluster's state, and how far it has come. Hosts follow no server that knows less
-// than they were told before: it has forgotten what they run.
+// than they received before: it has forgotten what they run.
 type History struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`
@@ -3289,8 +3289,8 @@ type Volume struct {
 	SizeGib     int32                  `protobuf:"varint,3,opt,name=size_gib,json=sizeGib,proto3" json:"size_gib,omitempty"`
 	Deleted     bool                   `protobuf:"varint,4,opt,name=deleted,proto3" json:"deleted,omitempty"` // remove the file, then say so
 	InstanceId  string                 `protobuf:"bytes,5,opt,name=instance_id,json=instanceId,proto3" json:"instance_id,omitempty"`
-	Coming      bool                   `protobuf:"varint,6,opt,name=coming,proto3" json:"coming,omitempty"` // its content comes from another host, with the guest that has it
-	Exists      bool                   `protobuf:"varint,7,opt,name=exists,proto3" json:"exists,omitempty"` // a boot before this one had the file: where there is none, it is not to be made again
+	Incoming    bool                   `protobuf:"varint,6,opt,name=incoming,proto3" json:"incoming,omitempty"` // its content comes from another host, with the guest that has it
+	Exists      bool                   `protobuf:"varint,7,opt,name=exists,proto3" json:"exists,omitempty"`     // a boot before this one had the file: where there is none, it is not to be made again
 	// What the guest gets of the volume, at most; 0 is no bound. They change while it runs, and
 	// so does the size, which only grows.
 	Iops          int32 `protobuf:"varint,180,opt,name=iops,proto3" json:"iops,omitempty"`
@@ -3377,9 +3377,9 @@ func (x *Volume) GetInstanceId() string {
 	return ""
 }
 
-func (x *Volume) GetComing() bool {
+func (x *Volume) GetIncoming() bool {
 	if x != nil {
-		return x.Coming
+		return x.Incoming
 	}
 	return false
 }
@@ -3614,10 +3614,10 @@ type Snapshot struct {
 	Parent   string                 `protobuf:"bytes,292,opt,name=parent,proto3" json:"parent,omitempty"`                     // the snapshot that it follows; empty: none
 	Source   string                 `protobuf:"bytes,330,opt,name=source,proto3" json:"source,omitempty"`                     // the snapshot with other keys that it is a copy of; empty: none
 	Key      []byte                 `protobuf:"bytes,293,opt,name=key,proto3" json:"key,omitempty"`                           // that the blocks of its line are sealed with; empty: the host asks for it
-	// begun says that its user was told that its moment is fixed: what a guest has written since is no part of it.
+	// begun says that its user got the answer that its moment is fixed: what a guest has written since is no part of it.
 	Begun         bool    `protobuf:"varint,295,opt,name=begun,proto3" json:"begun,omitempty"`
 	Moment        string  `protobuf:"bytes,296,opt,name=moment,proto3" json:"moment,omitempty"`      // those with the same are of one moment of one guest; empty: it is by itself
-	Rebooted      bool    `protobuf:"varint,294,opt,name=rebooted,proto3" json:"rebooted,omitempty"` // it is made while the guest, which is told to reboot, is between shutting down and starting
+	Rebooted      bool    `protobuf:"varint,294,opt,name=rebooted,proto3" json:"rebooted,omitempty"` // it is made while the guest, which is asked to reboot, is between shutting down and starting
 	Upload        *Upload `protobuf:"bytes,340,opt,name=upload,proto3" json:"upload,omitempty"`      // its blocks were put into the repository, and are to be made a snapshot
 	Import        *Import `protobuf:"bytes,400,opt,name=import,proto3" json:"import,omitempty"`      // it is made of a disk in a file
 	unknownFields protoimpl.UnknownFields
@@ -5439,7 +5439,7 @@ func (x *KeptGuest) GetDisks() []*Volume {
 	return nil
 }
 
-// HostStatus is what a host says of itself. It is told when it changes enough to matter.
+// HostStatus is what a host says of itself. It is sent when it changes enough to matter.
 type HostStatus struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the storage that volumes are on: its size, what is free of it, and how much the
@@ -9464,15 +9464,15 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xba\x03\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xbe\x03\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
 	"\bsize_gib\x18\x03 \x01(\x05R\asizeGib\x12\x18\n" +
 	"\adeleted\x18\x04 \x01(\bR\adeleted\x12\x1f\n" +
 	"\vinstance_id\x18\x05 \x01(\tR\n" +
-	"instanceId\x12\x16\n" +
-	"\x06coming\x18\x06 \x01(\bR\x06coming\x12\x16\n" +
+	"instanceId\x12\x1a\n" +
+	"\bincoming\x18\x06 \x01(\bR\bincoming\x12\x16\n" +
 	"\x06exists\x18\a \x01(\bR\x06exists\x12\x13\n" +
 	"\x04iops\x18\xb4\x01 \x01(\x05R\x04iops\x12&\n" +
 	"\x0ethroughput_mib\x18\xb5\x01 \x01(\x05R\rthroughputMib\x12\x1b\n" +

@@ -319,7 +319,7 @@ func TestTrust(t *testing.T) {
 		{"named, and so the caller needs no policy", amy, "", `{"AWS":"arn:aws:iam::111111111111:user/amy"}`, "", "", Allowed},
 		{"the account leaves it to one's policies", amy, "", `{"AWS":"111111111111"}`, "", "", ImplicitDeny},
 		{"which allow it", amy, take, `{"AWS":"111111111111"}`, "", "", Allowed},
-		{"one's own policies are not enough", amy, take, `{"Service":"ec2.amazonaws.com"}`, "", "", ImplicitDeny},
+		{"the caller's own policies are not enough", amy, take, `{"Service":"ec2.amazonaws.com"}`, "", "", ImplicitDeny},
 		{"from another account both are needed", bob, take, `{"AWS":"arn:aws:iam::222222222222:user/bob"}`, "", "", Allowed},
 		{"and one is missing", bob, "", `{"AWS":"arn:aws:iam::222222222222:user/bob"}`, "", "", ImplicitDeny},
 		{"an external id", bob, take, `{"AWS":"222222222222"}`, `"StringEquals":{"sts:ExternalId":"n1"}`, "sts:ExternalId=n1", Allowed},

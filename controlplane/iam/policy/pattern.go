@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// In a compiled text these bytes, which UTF-8 has not, stand for the wildcards. So a star that
+// In a compiled text these bytes, which UTF-8 does not use, stand for the wildcards. So a star that
 // is meant as a star needs no escape.
 const (
 	anyText = '\xff' // *

@@ -17,7 +17,7 @@ const (
 	Federated                      // somebody whom an identity provider vouches for
 )
 
-// Principal is who asks.
+// Principal is the caller.
 type Principal struct {
 	Kind    PrincipalKind
 	Account string // 12 digits; a service has none

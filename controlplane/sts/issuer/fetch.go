@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	fetchTime = 5 * time.Second // for all that is asked of an issuer at once
+	fetchTime = 5 * time.Second // for all requests of one fetch from an issuer
 	maxAnswer = 256 << 10
 )
 

@@ -23,7 +23,7 @@ type Request struct {
 	Form     url.Values // the action's parameters, in the Query protocols
 	Document []byte     // in the others
 	Payload  string     // the member that the document is, if it is one
-	Stale    bool       // the answer may be older than what others have been told
+	Stale    bool       // the answer may be older than what others have read
 }
 
 // Read takes a request apart in one of the service's protocols. The parameters are not

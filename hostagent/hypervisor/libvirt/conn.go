@@ -92,7 +92,7 @@ func open(ctx context.Context, path, uri string, limit time.Duration) (*session,
 	return s, nil
 }
 
-// within runs a call with a time limit, which the library has not. When the limit ends
+// within runs a call with a time limit, which the library lacks. When the limit ends
 // first, the whole session is closed: libvirtd is stuck, or the answer still to come
 // belongs to nobody. A caller whose context ends leaves early, and hurts nobody else.
 func (s *session) within(ctx context.Context, limit time.Duration, call func(*golibvirt.Libvirt) error) error {

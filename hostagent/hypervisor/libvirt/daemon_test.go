@@ -70,7 +70,7 @@ func TestGuestsAndTheDriverOutliveLibvirtd(t *testing.T) {
 		case e := <-events:
 			resync = e.Instance == ""
 		case <-all:
-			t.Fatal("nobody was told to look at everything after the reconnection")
+			t.Fatal("no event said to look at everything after the reconnection")
 		}
 	}
 	if g := r.guest(t); g.Epoch != 4 || g.State != hypervisor.Running {

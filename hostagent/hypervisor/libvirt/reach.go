@@ -37,7 +37,7 @@ type stuck struct {
 }
 
 // reach runs a call that has to be answered by an instance's QEMU. A call that is not answered
-// within the limit goes on by itself; until it returns, which is told as an event, the guest gets
+// within the limit goes on by itself; until it returns, which is reported as an event, the guest gets
 // no further one, except one that kills it.
 func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
 	if err := d.lanes.refuse(instance, kill); err != nil {

@@ -18,7 +18,7 @@ import (
 )
 
 // A saved guest is its definition, a zero byte, and QEMU's migration stream. libvirt's own save and restore do not fit:
-// they write memory to a file unencrypted, and restore only the domain that was saved. So QEMU is told directly to migrate
+// they write memory to a file unencrypted, and restore only the domain that was saved. So the driver asks QEMU directly to migrate
 // to a socket of ours, and from one.
 
 var _ hypervisor.Saver = (*Driver)(nil)

@@ -213,7 +213,7 @@ func TestServicesInAPlannedNetwork(t *testing.T) {
 	}
 	token := ask("PUT", "/latest/api/token", "X-aws-ec2-metadata-token-ttl-seconds", "60")
 	if got := ask("GET", "/latest/meta-data/instance-id", "X-aws-ec2-metadata-token", token); got != a.boot.InstanceId {
-		t.Errorf("the guest is told to be %q", got)
+		t.Errorf("the guest is reported as %q", got)
 	}
 	mu.Lock()
 	defer mu.Unlock()

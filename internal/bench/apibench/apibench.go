@@ -40,7 +40,7 @@ const (
 // Mutations has clients, each on a connection of its own, import n key pairs in all, and
 // returns how often and how fast they were answered. The server is one voter with its
 // log in dir, which must be empty. Requests are signed before the clock starts: the
-// clients' own work is not what is asked about.
+// clients' own work is not what is measured.
 func Mutations(dir string, clients, n int) (r raftbench.Result, err error) {
 	node, err := raftbench.OpenNode(dir)
 	if err != nil {
@@ -123,7 +123,7 @@ func measure(address string, work [][][]byte) (raftbench.Result, error) {
 	elapsed := time.Since(start)
 	all := slices.Concat(took...)
 	if err := errors.Join(failed...); err != nil || len(all) == 0 {
-		return raftbench.Result{}, cmp.Or(err, errors.New("apibench: nothing was asked"))
+		return raftbench.Result{}, cmp.Or(err, errors.New("apibench: no call was made"))
 	}
 	slices.Sort(all)
 	return raftbench.Result{Clients: len(work), Rate: float64(len(all)) / elapsed.Seconds(), P50: all[len(all)/2], P99: all[len(all)*99/100]}, nil

@@ -139,7 +139,7 @@ func steps(at time.Time) (out []model.BootEvent) {
 }
 
 // idOf is as RunInstances chooses ids: the first eight digits are the same for all that
-// belongs to one instance (ids.Beside), the others each one's own.
+// belongs to one instance (ids.Beside), the others to one row each.
 func idOf(prefix string, k int) string {
 	h := uint64(k) * 0x9E3779B97F4A7C15 // all different
 	own := h & math.MaxUint32 * 0xD6E8FEB86659FD93

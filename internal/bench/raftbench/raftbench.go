@@ -1,6 +1,6 @@
 // Package raftbench measures updates against Raft alone on the same kind of log, for
 // `make bench`. Both sides run in this process, in folders of the caller's choice: they
-// should be on the disk that is asked about.
+// should be on the disk that is measured.
 package raftbench
 
 import (

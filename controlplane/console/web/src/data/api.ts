@@ -24,7 +24,7 @@ export class Node {
   }
 }
 
-/** What the API refused, or could not be asked. */
+/** What the API refused, or a call that did not reach it. */
 export class Failure extends Error {
   constructor(message: string, readonly code: string, readonly status: number, readonly request: string) {
     super(message);
@@ -49,7 +49,7 @@ export const onSessionEnd = (f: () => void): void => {
   whenEnded = f;
 };
 
-/** What only asks can be asked again. */
+/** A call that only reads can be repeated. */
 const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get)/.test(String(init.body));
 
 async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {

@@ -39,7 +39,7 @@ export async function namesOf(region: string): Promise<(id: string) => string> {
 const targets = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "egressOnlyInternetGatewayId", "transitGatewayId", "networkInterfaceId"];
 const order = Object.keys(w.ways);
 
-/** A table's targets, but for the network itself; those that are gone apart. */
+/** A table's targets, except the network itself; those that are gone apart. */
 function routesOf(table: Node | undefined): { ways: readonly string[]; lost: readonly string[] } {
   const ways = new Set<string>(), lost = new Set<string>();
   for (const r of table?.list("routeSet") ?? []) {

@@ -18,7 +18,7 @@ interface Entry {
   readonly Rows: readonly { readonly Table: string; readonly ID: string; readonly Deleted: boolean }[] | null;
 }
 
-/** To find a row's entries the server reads its whole log, so that is asked once; the log's end is asked every second. */
+/** To find a row's entries the server reads its whole log, so that is requested once; the log's end is polled every second. */
 export function Log({ row = "" }: { row?: string }): VNode {
   const [entries, set] = useState<readonly Entry[]>([]);
   const [wrong, setWrong] = useState<unknown>(null);

@@ -17,7 +17,7 @@ import { Subnets } from "./lists.tsx";
 
 const w = words.network;
 
-/** So many ways out of a VPC are lines; what else there is, is told in words. */
+/** So many ways out of a VPC are lines; further ones are listed in words. */
 const lines = 4;
 /** Up to so many instances of a subnet are written out by name, and so many have a square each. */
 const written = 6, squares = 200;

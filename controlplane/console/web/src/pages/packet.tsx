@@ -44,7 +44,7 @@ interface Props {
   readonly onWay?: (way: Way | null) => void;
 }
 
-/** What is asked is in the address, for links. */
+/** The query is in the address, for links. */
 export function Packet({ to, changes, onWay }: Props): VNode {
   const query = useRoute().searchParams;
   const from = query.get("from") ?? "", target = to?.id ?? query.get("to") ?? "", port = query.get("port") ?? "22", protocol = query.get("protocol") ?? "tcp";

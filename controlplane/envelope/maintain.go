@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/internal/seal"
 )
 
-// Tend does what time brings: it deletes keys whose wait is over, gives new material to those that rotate by themselves,
+// Maintain does what time brings: it deletes keys whose wait is over, gives new material to those that rotate by themselves,
 // and seals them again once the servers have a newer key.
-func Tend(tx *store.Tx, keys *seal.Keyring) error {
+func Maintain(tx *store.Tx, keys *seal.Keyring) error {
 	if !tx.Knows(2) {
 		return nil
 	}

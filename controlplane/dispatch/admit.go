@@ -12,9 +12,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// placing is how long an agent is kept waiting for a leader before it is told that there
+// leaderWait is how long an agent is kept waiting for a leader before it gets the answer that there
 // is none.
-const placing = 2 * time.Second
+const leaderWait = 2 * time.Second
 
 // prove checks that a caller is the host that it says it is.
 func (s *Server) prove(ctx context.Context, host string) error {
@@ -31,7 +31,7 @@ func (s *Server) prove(ctx context.Context, host string) error {
 // that there was nothing to write, shows that this server leads.
 func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
 	for {
-		if elsewhere := s.place(ctx); elsewhere != nil {
+		if elsewhere := s.redirect(ctx); elsewhere != nil {
 			return elsewhere, nil
 		}
 		own, cancel := context.WithCancel(ctx)
@@ -53,13 +53,13 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 	}
 }
 
-// place returns where an agent is to go, nil if it is right here. Only the leader serves
+// redirect returns where an agent is to go, nil if it is right here. Only the leader serves
 // agents: leases are in its memory, and what hosts report it alone can write.
-func (s *Server) place(ctx context.Context) *agentpb.Redirect {
+func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	if s.Leader == nil {
 		return nil
 	}
-	limit := time.After(placing)
+	limit := time.After(leaderWait)
 	for {
 		here, leader, changed := s.Leader()
 		if here {
