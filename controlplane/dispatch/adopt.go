@@ -8,8 +8,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // Adoption reads what a stray guest's host knows of it as rows. One that has ended is adopted
@@ -49,18 +47,6 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 		out.Instance.Interfaces = append(out.Instance.Interfaces, n.Id)
 	}
 	return out, nil
-}
-
-func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
-	out := model.Interface{
-		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: addr(n.PrivateIp), PublicIP: addr(n.PublicIp), Groups: n.Groups,
-		SourceDestCheck: n.SourceDestCheck, Instance: s.Instance, DeviceIndex: int(n.DeviceIndex), AttachmentID: cmp.Or(n.Attachment, ids.New(ids.Attachment)),
-		DeleteOnTermination: true,
-	}
-	for _, a := range n.Secondary {
-		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: addr(a.PrivateIp), Public: addr(a.PublicIp)})
-	}
-	return out
 }
 
 // addr reads an address; what is none is the zero Addr.

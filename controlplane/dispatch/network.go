@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -184,4 +185,17 @@ func (a *assigner) list(id string) *agentpb.Item {
 		}
 	}
 	return &agentpb.Item{Key: "list/" + id, Value: &agentpb.Item_PrefixList{PrefixList: out}}
+}
+
+// fromInterface reads back what toInterface sent, for a guest that the servers have forgotten.
+func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
+	out := model.Interface{
+		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: addr(n.PrivateIp), PublicIP: addr(n.PublicIp), Groups: n.Groups,
+		SourceDestCheck: n.SourceDestCheck, Instance: s.Instance, DeviceIndex: int(n.DeviceIndex), AttachmentID: cmp.Or(n.Attachment, ids.New(ids.Attachment)),
+		DeleteOnTermination: true,
+	}
+	for _, a := range n.Secondary {
+		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: addr(a.PrivateIp), Public: addr(a.PublicIp)})
+	}
+	return out
 }

@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/action"
@@ -19,15 +20,15 @@ func TestEveryActionHasItsAccess(t *testing.T) {
 	}
 	for name := range access {
 		if !wire.EC2.Knows(name) {
-			t.Errorf("access has a row for %s, which EC2 has not", name)
+			t.Errorf("access has a row for %s, which EC2 lacks", name)
 		}
 		types, _ := decided(name)
 		for _, kind := range types {
-			if kind == "*" || kind[0] == '+' || kind[0] == '?' || kind == "launch-template" || kind == "snapshot" {
-				continue // made, or not there yet
+			if kind = strings.TrimLeft(kind, "+?"); kind == "*" {
+				continue
 			}
 			if !slices.ContainsFunc(taggables, func(t taggable) bool { return t.resourceType == kind }) {
-				t.Errorf("%s is decided on %q, which is no type of resource", name, kind)
+				t.Errorf("%s is decided on %q, which is not among the taggables of tag.go", name, kind)
 			}
 		}
 	}

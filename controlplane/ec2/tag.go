@@ -54,6 +54,7 @@ func checkDeleteTags(in *gen.DeleteTagsRequest) error {
 type taggable struct {
 	kind         idKind
 	resourceType string
+	table        any // a *store.Table
 	all          func(*action.Call) iter.Seq2[string, model.Tags]
 	get          func(c *action.Call, id string) (model.Tags, bool)
 	put          func(c *action.Call, id string, t model.Tags) error
@@ -65,6 +66,7 @@ func taggedTable[T any, P ownedRow[T]](resourceType string, kind idKind, t *stor
 	return taggable{
 		kind:         kind,
 		resourceType: resourceType,
+		table:        t,
 		all: func(c *action.Call) iter.Seq2[string, model.Tags] {
 			return func(yield func(string, model.Tags) bool) {
 				for p := range rows(c) {

@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -43,72 +44,30 @@ func (w *world) oneOfEach() map[string]string {
 			"dhcp-options":        first(store.DHCPOptions.List(tx)).ID,
 			"security-group":      first(store.SecurityGroups.List(tx)).ID,
 			"security-group-rule": first(store.SecurityRules.List(tx)).ID,
-			"instance":            ids.New(ids.Instance),
-			"image":               ids.New(ids.Image),
-			"volume":              ids.New(ids.Volume),
-			"snapshot":            ids.New(ids.Snapshot),
-
-			"replace-root-volume-task": ids.New(ids.RootTask),
-			"key-pair":                 ids.New(ids.KeyPair),
-
-			"network-insights-path":     ids.New(ids.InsightsPath),
-			"network-insights-analysis": ids.New(ids.InsightsResult),
-			"vpc-flow-log":              ids.New(ids.FlowLog),
-			"prefix-list":               ids.New(ids.PrefixList),
-			"launch-template":           ids.New(ids.LaunchTemplate),
-
-			"import-image-task":    ids.New(ids.ImportImage),
-			"import-snapshot-task": ids.New(ids.ImportSnapshot),
-			"export-image-task":    ids.New(ids.ExportImage),
-
-			"dedicated-host":       ids.New(ids.DedicatedHost),
-			"placement-group":      ids.New(ids.PlacementGroup),
-			"capacity-reservation": ids.New(ids.CapacityReserve),
-
-			"egress-only-internet-gateway": ids.New(ids.EgressOnly),
-			"elastic-ip":                   ids.New(ids.Address),
-			"spot-instances-request":       ids.New(ids.SpotRequest),
-			"spot-fleet-request":           "sfr-" + ids.UUID(),
-			"fleet":                        "fleet-" + ids.UUID(),
-			"natgateway":                   ids.New(ids.NATGateway),
-			"instance-connect-endpoint":    ids.New(ids.ConnectEndpoint),
-			"subnet-cidr-reservation":      ids.New(ids.CIDRReservation),
-			"vpc-peering-connection":       ids.New(ids.Peering),
 		}
-		for _, put := range []error{
-			store.Instances.Put(tx, &model.Instance{ID: out["instance"], Owned: owned}),
-			store.Images.Put(tx, &model.Image{ID: out["image"], Owned: owned}),
-			store.InsightsPaths.Put(tx, &model.InsightsPath{ID: out["network-insights-path"], Owned: owned}),
-			store.InsightsAnalyses.Put(tx, &model.InsightsAnalysis{ID: out["network-insights-analysis"], Owned: owned}),
-			store.FlowLogs.Put(tx, &model.FlowLog{ID: out["vpc-flow-log"], Owned: owned}),
-			store.PrefixLists.Put(tx, &model.PrefixList{ID: out["prefix-list"], Owned: owned}),
-			store.LaunchTemplates.Put(tx, &model.LaunchTemplate{ID: out["launch-template"], Owned: owned, Name: "t"}),
-			store.Volumes.Put(tx, &model.Volume{ID: out["volume"], Owned: owned}),
-			store.Snapshots.Put(tx, &model.Snapshot{ID: out["snapshot"], Owned: owned}),
-			store.RootTasks.Put(tx, &model.RootTask{ID: out["replace-root-volume-task"], Owned: owned}),
-			store.DedicatedHosts.Put(tx, &model.DedicatedHost{ID: out["dedicated-host"], Owned: owned}),
-			store.PlacementGroups.Put(tx, &model.PlacementGroup{ID: out["placement-group"], Owned: owned, Name: "g"}),
-			store.CapacityReservations.Put(tx, &model.CapacityReservation{ID: out["capacity-reservation"], Owned: owned}),
-			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: out["elastic-ip"], Owned: owned}),
-			store.SpotRequests.Put(tx, &model.SpotRequest{ID: out["spot-instances-request"], Owned: owned}),
-			store.SpotFleets.Put(tx, &model.Fleet{ID: out["spot-fleet-request"], Owned: owned}),
-			store.Fleets.Put(tx, &model.Fleet{ID: out["fleet"], Owned: owned}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: out["natgateway"], Owned: owned}),
-			store.ConnectEndpoints.Put(tx, &model.NATGateway{ID: out["instance-connect-endpoint"], Owned: owned}),
-			store.CIDRReservations.Put(tx, &model.CIDRReservation{ID: out["subnet-cidr-reservation"], Owned: owned}),
-			store.Peerings.Put(tx, &model.Peering{ID: out["vpc-peering-connection"], Owned: owned, Requester: model.PeeringSide{Owned: owned}}),
-			store.EgressOnlyGateways.Put(tx, &model.EgressOnlyGateway{ID: out["egress-only-internet-gateway"], Owned: owned}),
-			store.ImageTasks.Put(tx, &model.ImageTask{ID: out["import-image-task"], Owned: owned}),
-			store.ImageTasks.Put(tx, &model.ImageTask{ID: out["import-snapshot-task"], Owned: owned}),
-			store.ImageTasks.Put(tx, &model.ImageTask{ID: out["export-image-task"], Owned: owned}),
-			store.KeyPairs.Put(tx, &model.KeyPair{ID: out["key-pair"], Owned: owned, Name: "k"}),
-			store.Interfaces.Put(tx, func() *model.Interface { i := *eni; i.Tags = nil; return &i }()),
-		} {
-			if put != nil {
-				return put
+		for _, t := range taggables {
+			if out[t.resourceType] != "" {
+				continue
+			}
+			id := ids.New(t.kind.prefix)
+			if t.kind.prefix == ids.Fleet || t.kind.prefix == ids.SpotFleet {
+				id = t.kind.prefix + "-" + ids.UUID()
+			}
+			out[t.resourceType] = id
+			put := reflect.ValueOf(t.table).MethodByName("Put")
+			row := reflect.New(put.Type().In(1).Elem())
+			row.Elem().FieldByName("ID").SetString(id)
+			row.Elem().FieldByName("Owned").Set(reflect.ValueOf(owned))
+			if p, ok := row.Interface().(*model.Peering); ok {
+				p.Requester.Owned = owned
+			}
+			if err, _ := put.Call([]reflect.Value{reflect.ValueOf(tx), row})[0].Interface().(error); err != nil {
+				return fmt.Errorf("%s: %w", t.resourceType, err)
 			}
 		}
-		return nil
+		untagged := *eni
+		untagged.Tags = nil
+		return store.Interfaces.Put(tx, &untagged)
 	})
 	return out
 }
