@@ -226,7 +226,7 @@ var (
 	accountID   = regexp.MustCompile(`<Account>([0-9]{12})</Account>`)
 )
 
-// CheckForeign holds every action of a registry to Foreign: an account that names what
+// CheckForeign checks every action of a registry against Foreign: an account that names what
 // is another's gets, word for word, what it gets for what nobody has, and changes nothing.
 func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) {
 	t.Helper()

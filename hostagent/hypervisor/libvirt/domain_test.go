@@ -1,14 +1,18 @@
 package libvirt
 
 import (
+	"encoding/xml"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"libvirt.org/go/libvirtxml"
+
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
@@ -32,6 +36,33 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	uefi.UEFI = &hypervisor.UEFI{Code: "/usr/share/OVMF/OVMF_CODE_4M.secboot.fd", Variables: "/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.vars", SMM: true}
 	uefi.UEFI.TPM = "/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.tpm"
 	return map[string]hypervisor.Spec{"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi}
+}
+
+// TestEveryDeviceOnAPortIsCounted names a kind of device that would take a spare PCIe port, which is meant
+// for an interface or a volume.
+func TestEveryDeviceOnAPortIsCounted(t *testing.T) {
+	for name, spec := range goldenSpecs() {
+		text, err := DomainXML("mica", spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var d libvirtxml.Domain
+		if err := d.Unmarshal(text); err != nil {
+			t.Fatal(err)
+		}
+		all := reflect.ValueOf(d.Devices).Elem()
+		for i := range all.NumField() {
+			var alone libvirtxml.DomainDeviceList
+			reflect.ValueOf(&alone).Elem().Field(i).Set(all.Field(i))
+			b, err := xml.Marshal(alone)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if strings.Contains(string(b), `="virtio"`) && onPorts(&alone) == 0 {
+				t.Errorf("%s: onPorts does not count %s", name, all.Type().Field(i).Name)
+			}
+		}
+	}
 }
 
 func TestDomainXML(t *testing.T) {

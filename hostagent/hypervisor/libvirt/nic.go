@@ -1,8 +1,9 @@
 package libvirt
 
 import (
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
 // nics adds virtio interfaces on taps that somebody else made and keeps: libvirt
@@ -43,8 +44,8 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// onPorts counts the devices that take a PCIe root port: all of virtio. Channels share one controller. The hypervisor's
-// tests fill every spare port, so a device that is missing here fails them.
+// onPorts counts the devices that take a PCIe root port: all of virtio. Channels share one controller.
+// A test names a device that is missing here.
 func onPorts(d *libvirtxml.DomainDeviceList) int {
 	n := len(d.Disks) + len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
 	if d.MemBalloon != nil {
