@@ -38,9 +38,9 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	return map[string]hypervisor.Spec{"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi}
 }
 
-// TestEveryDeviceOnAPortIsCounted names a kind of device that would take a spare PCIe port, which is meant
-// for an interface or a volume.
-func TestEveryDeviceOnAPortIsCounted(t *testing.T) {
+// TestEveryDeviceOnAPort names a kind of device that would take a spare PCIe port, which is meant for an
+// interface or a volume, or that would be in another slot after a migration.
+func TestEveryDeviceOnAPort(t *testing.T) {
 	for name, spec := range goldenSpecs() {
 		text, err := DomainXML("mica", spec)
 		if err != nil {
@@ -58,11 +58,32 @@ func TestEveryDeviceOnAPortIsCounted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if strings.Contains(string(b), `="virtio"`) && onPorts(&alone) == 0 {
-				t.Errorf("%s: onPorts does not count %s", name, all.Type().Field(i).Name)
+			kind := all.Type().Field(i).Name
+			if !strings.Contains(string(b), `="virtio"`) {
+				continue
+			}
+			if onPorts(&alone) == 0 {
+				t.Errorf("%s: onPorts does not count %s", name, kind)
+			}
+			slot := &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(i))}}
+			addressOf(all.Field(i)).Set(reflect.ValueOf(slot))
+			moved, err := inherit("mica", &d, spec)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if addressOf(reflect.ValueOf(moved.Devices).Elem().Field(i)).Interface() != slot {
+				t.Errorf("%s: inherit does not keep the address of %s", name, kind)
 			}
 		}
 	}
+}
+
+// addressOf returns the field Address of a device, or of the first of a list.
+func addressOf(devices reflect.Value) reflect.Value {
+	if devices.Kind() == reflect.Slice {
+		devices = devices.Index(0)
+	}
+	return reflect.Indirect(devices).FieldByName("Address")
 }
 
 func TestDomainXML(t *testing.T) {
