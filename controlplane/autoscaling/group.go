@@ -1,6 +1,7 @@
 package autoscaling
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -205,6 +206,10 @@ const maxInstances = 10_000
 // bestEffort says that other zones take the share of one that fails.
 const bestEffort = "balanced-best-effort"
 
+func usualRole(g *model.ScalingGroup) string {
+	return "arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"
+}
+
 // checkSettings refuses values that a group can't have.
 func checkSettings(g *model.ScalingGroup, in *settings) error {
 	for n, name := range g.TerminationPolicy {
@@ -222,6 +227,14 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 		if !slices.Contains([]string{"EC2", "ELB"}, strings.TrimSpace(kind)) {
 			return invalid("Invalid HealthCheckType: %s. Valid ones are EC2 and ELB.", clip(kind))
 		}
+	}
+	if role := val(in.ServiceLinkedRoleARN); role == usualRole(g) {
+		g.Role = ""
+	} else if role != "" {
+		if !strings.HasPrefix(role, usualRole(g)+"_") {
+			return invalid("The service-linked role must be %s, with or without a suffix.", usualRole(g))
+		}
+		g.Role = role
 	}
 	switch {
 	case g.MaxLifetime != 0 && (g.MaxLifetime < 86400 || g.MaxLifetime > 31536000):
@@ -361,7 +374,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
 		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
 		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
-		ServiceLinkedRoleARN:             new("arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"),
+		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, usualRole(g))),
 	}
 	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
 	if g.Warmup >= 0 {

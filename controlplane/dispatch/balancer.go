@@ -39,7 +39,7 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 const vxlanPort = 4789
 
 func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
-	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge}
+	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge, Attributes: l.Attributes}
 	if s := store.TrustStores.Get(a.r, l.Mutual.TrustStore); s != nil {
 		out.ClientAuthorities = []byte(strings.Join(s.Certificates, ""))
 	}

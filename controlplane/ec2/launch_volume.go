@@ -84,15 +84,17 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 	}
 	for _, m := range all {
 		at := slices.IndexFunc(out, func(s volumeSpec) bool { return attachmentPoint(s.device) == attachmentPoint(*m.DeviceName) })
+		// Terraform configurations often have no_device = 0 beside a volume, and mean that it is there.
+		omit := m.NoDevice != nil && (m.Ebs == nil || *m.NoDevice != "0" && *m.NoDevice != "false")
 		switch {
 		case at >= 0 && out[at].device != *m.DeviceName:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The device '%s' is the same as '%s' of the image: use that name.", *m.DeviceName, out[at].device)
-		case m.NoDevice != nil && at == 0:
+		case omit && at == 0:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be left out.", image.RootDevice)
-		case m.NoDevice != nil && at > 0:
+		case omit && at > 0:
 			out = slices.Delete(out, at, at+1)
 			continue
-		case m.NoDevice != nil, at < 0 && m.VirtualName != nil:
+		case omit, at < 0 && m.VirtualName != nil:
 			continue // a guest has the instance store of its type whatever is mapped, as on EC2's Nitro types
 		case m.Ebs == nil:
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The mapping of '%s' has no volume.", clip(*m.DeviceName))

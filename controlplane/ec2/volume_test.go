@@ -342,7 +342,7 @@ func TestLaunchWithVolumes(t *testing.T) {
 	if len(shown) != 1 || *shown[0].ImageId != image || len(shown[0].BlockDeviceMappings) != 3 || shown[0].BlockDeviceMappings[1].Ebs.SnapshotId != nil {
 		t.Errorf("%+v", shown)
 	}
-	second := c.running(append(slices.Concat(mapping(1, "/dev/sdi", "NoDevice", ""), mapping(2, "/dev/sdh", "Ebs.VolumeSize", "5")), "ImageId", image)...)
+	second := c.running(append(slices.Concat(mapping(1, "/dev/sdi", "NoDevice", ""), mapping(2, "/dev/sdh", "Ebs.VolumeSize", "5", "NoDevice", "0")), "ImageId", image)...)
 	if got := c.shown(second); got != "/dev/sda1:3:attached /dev/sdh:5:attached" {
 		t.Error(got)
 	}

@@ -36,6 +36,16 @@ func number(fallback string, least, most int, more ...int) attribute {
 	}}
 }
 
+// orOff also takes the value off.
+func orOff(a attribute) attribute {
+	return attribute{a.fallback, func(v string) string {
+		if why := a.check(v); why != "" && v != "off" {
+			return why + ", or off"
+		}
+		return ""
+	}}
+}
+
 // fixed has one value alone, as what another would switch on is not there.
 func fixed(value string) attribute {
 	return attribute{value, func(v string) string {
@@ -81,6 +91,18 @@ var balancerAttributes = map[string]map[string]attribute{
 	},
 }
 
+// httpListener has the attributes of HTTP and HTTPS listeners. A node sends no Server header of its own in either case.
+var httpListener = func() map[string]attribute {
+	out := map[string]attribute{"routing.http.response.server.enabled": flag("true")}
+	for _, header := range []string{
+		"strict_transport_security", "content_security_policy", "x_content_type_options", "x_frame_options", "access_control_allow_origin",
+		"access_control_allow_methods", "access_control_allow_headers", "access_control_allow_credentials", "access_control_expose_headers", "access_control_max_age",
+	} {
+		out["routing.http.response."+header+".header_value"] = words("")
+	}
+	return out
+}()
+
 const (
 	attrSticky       = "stickiness.enabled"
 	attrStickyType   = "stickiness.type"
@@ -95,10 +117,10 @@ var everyGroup = map[string]attribute{
 	model.AttributeDelay:                number(strconv.Itoa(model.GroupDelay), 0, 3600),
 	attrSticky:                          flag("false"),
 	"load_balancing.cross_zone.enabled": choice("use_load_balancer_configuration", "true", "false", "use_load_balancer_configuration"),
-	"target_group_health.dns_failover.minimum_healthy_targets.count":                 fixed("1"),
+	"target_group_health.dns_failover.minimum_healthy_targets.count":                 orOff(fixed("1")),
 	"target_group_health.dns_failover.minimum_healthy_targets.percentage":            fixed("off"),
-	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.count":      fixed("1"),
-	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.percentage": fixed("off"),
+	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.count":      number("1", 1, 1000),
+	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.percentage": orOff(number("off", 1, 100)),
 }
 
 var httpGroup = with(everyGroup, map[string]attribute{

@@ -23,7 +23,7 @@ func registerListeners(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, spec("ModifyListener", listener, true), modifyListener)
 	wire.Handle(r, spec("DeleteListener", listener, true), deleteListener)
 	wire.Handle(r, spec("DescribeListenerAttributes", listener, false), describeListenerAttributes)
-	wire.Handle(r, partial(spec("ModifyListenerAttributes", listener, true), "the defaults alone"), modifyListenerAttributes)
+	wire.Handle(r, partial(spec("ModifyListenerAttributes", listener, true), "response headers only; no other names for request headers, and no other TCP idle timeout"), modifyListenerAttributes)
 }
 
 func findListener(c *action.Call, id string) (*model.Listener, error) {
@@ -212,14 +212,15 @@ func removeListener(tx *store.Tx, l *model.Listener) error {
 
 func listenerAttributes(l *model.Listener) map[string]attribute {
 	if isHTTP(l.Protocol) {
-		return map[string]attribute{"routing.http.response.server.enabled": fixed("true")}
+		return httpListener
 	}
 	return map[string]attribute{"tcp.idle_timeout.seconds": fixed("350")}
 }
 
 func toListenerAttributes(l *model.Listener) (out []*elb.ListenerAttribute) {
-	for key, a := range listenerAttributes(l) {
-		out = append(out, &elb.ListenerAttribute{Key: &key, Value: &a.fallback})
+	keys, value := all(listenerAttributes(l), l.Attributes)
+	for _, k := range keys {
+		out = append(out, &elb.ListenerAttribute{Key: &k, Value: new(value[k])})
 	}
 	return out
 }
@@ -237,10 +238,14 @@ func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRe
 	if err != nil {
 		return nil, err
 	}
+	next := *l
 	for _, a := range in.Attributes {
-		if _, err := set(listenerAttributes(l), "Listener", nil, val(a.Key), val(a.Value)); err != nil {
+		if next.Attributes, err = set(listenerAttributes(l), "Listener", next.Attributes, val(a.Key), val(a.Value)); err != nil {
 			return nil, err
 		}
 	}
-	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(l)}, nil
+	if len(next.Attributes) > 0 && !c.Knows(5) {
+		return nil, store.ErrUpgrading
+	}
+	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(&next)}, store.Listeners.Put(c.Tx, &next)
 }

@@ -48,6 +48,7 @@ type ScalingGroup struct {
 	Schedules     []ScheduledAction `since:"5"`
 	Notifications []Notification    `since:"5"`
 	Refreshes     []Refresh         `since:"5"` // the newest first
+	Role          string            `since:"5"` // the service-linked one that it was given, which is only shown
 	Scaled        time.Time         `since:"5"` // when a policy last changed Desired
 	// Cooling is the cooldown, in seconds, that begins when the work of a simple policy is done. It ends at Cooled.
 	Cooling int64     `since:"5"`

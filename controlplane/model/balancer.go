@@ -51,7 +51,8 @@ type Listener struct {
 	Actions      []ListenerAction
 	Created      time.Time
 	Tags         Tags
-	Mutual       MutualTLS `since:"5"`
+	Mutual       MutualTLS         `since:"5"`
+	Attributes   map[string]string `since:"5"` // those that differ from their defaults
 }
 
 // MutualTLS is what an HTTPS listener does with the certificates of clients.

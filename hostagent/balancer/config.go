@@ -124,27 +124,31 @@ defaults
 }
 
 // serving returns the targets that get new requests: the healthy ones of the node's zone, else those of others.
-// If none is healthy all do, as with ELB: a broken health check must not take a working service away.
+// If none is healthy, or fewer than the group asks for, all do, as with ELB: a broken health check must not take a
+// working service away.
 func serving(g *agentpb.Balancer_TargetGroup, health findings) []*agentpb.Balancer_Target {
-	var near, far, rest []*agentpb.Balancer_Target
+	var near, far, all []*agentpb.Balancer_Target
 	for _, t := range g.Targets {
+		if t.Draining {
+			continue
+		}
+		all = append(all, t)
 		switch {
-		case t.Draining:
 		case health[t.Id].GetState() != healthy:
-			rest = append(rest, t)
 		case t.Far:
 			far = append(far, t)
 		default:
 			near = append(near, t)
 		}
 	}
-	switch {
+	const least = "target_group_health.unhealthy_state_routing.minimum_healthy_targets."
+	switch well := len(near) + len(far); {
+	case well < number(g.Attributes, least+"count", 1), 100*well < number(g.Attributes, least+"percentage", 0)*len(all):
+		return all
 	case near != nil:
 		return near
-	case far != nil:
-		return far
 	}
-	return rest
+	return far
 }
 
 // defaultGroup returns the ARN of the one target group of a network load balancer's listener.

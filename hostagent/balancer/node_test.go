@@ -358,6 +358,47 @@ func TestTLSAndGRPC(t *testing.T) {
 	}
 }
 
+// TestResponseHeaders are on targets' answers and on the node's own, with the text that the user gave.
+func TestResponseHeaders(t *testing.T) {
+	s := newSite(t)
+	s.web("a")
+	const policy = `default-src 'self' "$PATH" %[src] \x41 # }`
+	s.change(func(b *agentpb.Balancer) {
+		l := b.Listeners[0]
+		l.Routes = slices.Insert(l.Routes, 0, &route{Conditions: []*condition{{Field: "path-pattern", Values: []string{"/old"}}}, Status: 301, Location: "http://new.test/"})
+		l.Attributes = map[string]string{"routing.http.response.content_security_policy.header_value": policy, "routing.http.response.server.enabled": "false"}
+	})
+	for _, path := range []string{"/", "/old"} {
+		answer, err := s.client.Get("http://127.0.0.1" + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		answer.Body.Close()
+		if got := answer.Header.Get("Content-Security-Policy"); got != policy || answer.Header.Get("Server") != "" {
+			t.Errorf("%s: %v", path, answer.Header)
+		}
+	}
+}
+
+// TestTooFewHealthyTargets: below a group's threshold the unhealthy ones get requests too, except those that drain.
+func TestTooFewHealthyTargets(t *testing.T) {
+	health := findings{"a": {State: healthy}, "b": {State: healthy}, "c": {State: unhealthy}, "d": {State: unhealthy}}
+	for threshold, want := range map[string]string{"count=2": "ab", "count=3": "abcd", "percentage=50": "ab", "percentage=51": "abcd", "percentage=off": "ab"} {
+		key, value, _ := strings.Cut(threshold, "=")
+		g := &agentpb.Balancer_TargetGroup{
+			Attributes: map[string]string{"target_group_health.unhealthy_state_routing.minimum_healthy_targets." + key: value},
+			Targets:    []*agentpb.Balancer_Target{{Id: "a"}, {Id: "b"}, {Id: "c"}, {Id: "d"}, {Id: "e", Draining: true}},
+		}
+		got := ""
+		for _, target := range serving(g, health) {
+			got += target.Id
+		}
+		if got != want {
+			t.Errorf("%s: %s get requests, want %s", threshold, got, want)
+		}
+	}
+}
+
 // TestMutualTLS: a target learns who the client is, and no client can claim to be another.
 func TestMutualTLS(t *testing.T) {
 	s := newSite(t)

@@ -3,6 +3,7 @@ package balancer
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -32,6 +33,7 @@ func (w *writer) requests(l *agentpb.Balancer_Listener) {
 		w.route(l, r, when)
 	}
 	w.headers(l)
+	w.responseHeaders(l)
 	if slices.ContainsFunc(l.Routes, func(r *agentpb.Balancer_Route) bool { return r.StickySeconds > 0 }) {
 		w.line(`  http-response add-header set-cookie "AWSALBTG=%%[var(txn.group)]; Path=/; Max-Age=%%[var(txn.sticky)]" if { var(txn.sticky) -m found }`)
 	}
@@ -131,6 +133,17 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 		w.line("  option http-restrict-req-hdr-names delete")
 	}
 	w.clientCertificate(l)
+}
+
+var responseHeader = regexp.MustCompile(`^routing\.http\.response\.([a-z_]+)\.header_value$`)
+
+// responseHeaders sets those that a listener's attributes name on all its answers, also on redirects and errors.
+func (w *writer) responseHeaders(l *agentpb.Balancer_Listener) {
+	for _, key := range slices.Sorted(maps.Keys(l.Attributes)) {
+		if m := responseHeader.FindStringSubmatch(key); m != nil {
+			w.line("  http-after-response set-header %s %s", strings.ReplaceAll(m[1], "_", "-"), word(strings.ReplaceAll(l.Attributes[key], "%", "%%")))
+		}
+	}
 }
 
 // clientCertificate passes a client's certificate on. Targets believe these headers, so no listener lets a client send its own.

@@ -8467,6 +8467,7 @@ type Balancer_Listener struct {
 	Mutual            string                 `protobuf:"bytes,8,opt,name=mutual,proto3" json:"mutual,omitempty"`                                                // verify or passthrough; empty asks clients for no certificate
 	ClientAuthorities []byte                 `protobuf:"bytes,9,opt,name=client_authorities,json=clientAuthorities,proto3" json:"client_authorities,omitempty"` // PEM, for verify
 	AnyAge            bool                   `protobuf:"varint,10,opt,name=any_age,json=anyAge,proto3" json:"any_age,omitempty"`                                // a client's certificate that has ended counts
+	Attributes        map[string]string      `protobuf:"bytes,11,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -8569,6 +8570,13 @@ func (x *Balancer_Listener) GetAnyAge() bool {
 		return x.AnyAge
 	}
 	return false
+}
+
+func (x *Balancer_Listener) GetAttributes() map[string]string {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
 }
 
 type Balancer_Route struct {
@@ -9046,7 +9054,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9058,7 +9066,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9307,7 +9315,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tinterface\x18\x02 \x01(\v2\x18.mica.agent.v1.InterfaceR\tinterface\x12\x19\n" +
 	"\adeleted\x18\xaa\x01 \x01(\bR\adeleted\x12\x1b\n" +
 	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\x124\n" +
-	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\"\xc4\x0e\n" +
+	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\"\xd5\x0f\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -9322,7 +9330,7 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"PeersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xd3\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xe4\x03\n" +
 	"\bListener\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\tR\bprotocol\x12\x12\n" +
 	"\x04port\x18\x02 \x01(\x05R\x04port\x125\n" +
@@ -9335,7 +9343,13 @@ const file_agent_proto_rawDesc = "" +
 	"\x06mutual\x18\b \x01(\tR\x06mutual\x12-\n" +
 	"\x12client_authorities\x18\t \x01(\fR\x11clientAuthorities\x12\x17\n" +
 	"\aany_age\x18\n" +
-	" \x01(\bR\x06anyAge\x1a\x95\x02\n" +
+	" \x01(\bR\x06anyAge\x12P\n" +
+	"\n" +
+	"attributes\x18\v \x03(\v20.mica.agent.v1.Balancer.Listener.AttributesEntryR\n" +
+	"attributes\x1a=\n" +
+	"\x0fAttributesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\x95\x02\n" +
 	"\x05Route\x12A\n" +
 	"\n" +
 	"conditions\x18\x01 \x03(\v2!.mica.agent.v1.Balancer.ConditionR\n" +
@@ -9946,7 +9960,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 114)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 115)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
 	(Interface_Detach)(0),        // 1: mica.agent.v1.Interface.Detach
@@ -10061,13 +10075,14 @@ var file_agent_proto_goTypes = []any{
 	(*Balancer_TargetGroup)(nil), // 110: mica.agent.v1.Balancer.TargetGroup
 	(*Balancer_Check)(nil),       // 111: mica.agent.v1.Balancer.Check
 	(*Balancer_Target)(nil),      // 112: mica.agent.v1.Balancer.Target
-	nil,                          // 113: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 114: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 115: mica.agent.v1.NodeStatus.Health
-	nil,                          // 116: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 117: mica.agent.v1.Metadata.NoticesEntry
-	nil,                          // 118: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 119: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	nil,                          // 113: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 114: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 115: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 116: mica.agent.v1.NodeStatus.Health
+	nil,                          // 117: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 118: mica.agent.v1.Metadata.NoticesEntry
+	nil,                          // 119: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 120: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	7,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
@@ -10118,11 +10133,11 @@ var file_agent_proto_depIdxs = []int32{
 	106, // 45: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
 	110, // 46: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
 	105, // 47: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	114, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	116, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	115, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	117, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	34,  // 50: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	33,  // 51: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	117, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	118, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	35,  // 53: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	39,  // 54: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	43,  // 55: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
@@ -10176,36 +10191,37 @@ var file_agent_proto_depIdxs = []int32{
 	93,  // 103: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
 	89,  // 104: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
 	96,  // 105: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	118, // 106: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	119, // 107: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	119, // 106: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	120, // 107: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
 	107, // 108: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	108, // 109: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	109, // 110: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	113, // 111: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	111, // 112: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	112, // 113: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	115, // 114: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	9,   // 115: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	95,  // 116: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	99,  // 117: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	95,  // 118: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	97,  // 119: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	37,  // 120: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	101, // 121: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	6,   // 122: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	10,  // 123: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	95,  // 124: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	100, // 125: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	95,  // 126: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	98,  // 127: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	38,  // 128: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	102, // 129: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	8,   // 130: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	123, // [123:131] is the sub-list for method output_type
-	115, // [115:123] is the sub-list for method input_type
-	115, // [115:115] is the sub-list for extension type_name
-	115, // [115:115] is the sub-list for extension extendee
-	0,   // [0:115] is the sub-list for field type_name
+	113, // 109: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	108, // 110: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	109, // 111: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	114, // 112: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	111, // 113: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	112, // 114: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	116, // 115: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	9,   // 116: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	95,  // 117: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	99,  // 118: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	95,  // 119: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	97,  // 120: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	37,  // 121: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	101, // 122: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	6,   // 123: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	10,  // 124: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	95,  // 125: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	100, // 126: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	95,  // 127: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	98,  // 128: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	38,  // 129: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	102, // 130: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	8,   // 131: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	124, // [124:132] is the sub-list for method output_type
+	116, // [116:124] is the sub-list for method input_type
+	116, // [116:116] is the sub-list for extension type_name
+	116, // [116:116] is the sub-list for extension extendee
+	0,   // [0:116] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -10269,7 +10285,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   114,
+			NumMessages:   115,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -52,6 +52,9 @@ resource "aws_lb_listener" "web" {
   port              = 443
   protocol          = "HTTPS"
   certificate_arn   = aws_acm_certificate.web.arn
+
+  routing_http_response_strict_transport_security_header_value = "max-age=${600 * var.size}"
+
   mutual_authentication {
     mode            = "verify"
     trust_store_arn = aws_lb_trust_store.clients.arn
@@ -141,7 +144,14 @@ resource "aws_autoscaling_group" "web" {
   }
 }
 
+resource "aws_iam_service_linked_role" "spare" {
+  aws_service_name = "autoscaling.amazonaws.com"
+  custom_suffix    = "spare"
+}
+
 resource "aws_autoscaling_group" "spare" {
+  service_linked_role_arn = aws_iam_service_linked_role.spare.arn
+
   min_size            = 0
   max_size            = var.size
   vpc_zone_identifier = aws_subnet.web[*].id
