@@ -13,7 +13,7 @@ import (
 // errForgot says that a server knows less than this host has received before.
 var errForgot = errors.New("it has forgotten what this host was told, or is of another cluster")
 
-// Knows returns nil if who has that history knows at least what this host was last told. A
+// Knows returns nil if who has that history knows at least what this host last received. A
 // server that does not say is believed: it is older.
 func (a *Set) Knows(h *agentpb.History) error {
 	a.mu.RLock()
