@@ -71,8 +71,15 @@ func TestFullDisk(t *testing.T) {
 	if m.process.Exited() {
 		m.Up()
 	}
-	id := m.Run("--image-id", ami, "--instance-type", "t3.nano")
-	m.WaitConsole(id, "MICA-TINY: ready", patience)
+	// If the host has reported its full disk, it gets no launch until it reports that there is room again.
+	testkit.Wait(t, patience, "a launch to be accepted", func() bool {
+		body, err = m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
+		if err != nil && !strings.Contains(err.Error(), "InsufficientInstanceCapacity") {
+			t.Fatal(err)
+		}
+		return err == nil
+	})
+	m.WaitConsole(instanceID(t, body), "MICA-TINY: ready", patience)
 }
 
 func files(t *testing.T, dir string) string {
