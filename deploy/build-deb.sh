@@ -2,6 +2,8 @@
 # Packs a built mica into a Debian package and beside it the bare binary.
 #
 #   deploy/build-deb.sh BINARY OUTDIR VERSION          VERSION as deploy/version.sh prints it
+#
+# MICA_DEB_COMPRESSION is the compressor that dpkg-deb uses. The default is xz; tests use none, which is much faster.
 set -euo pipefail
 binary=$(readlink -f "${1:?usage: build-deb.sh BINARY OUTDIR VERSION}")
 out=${2:?usage: build-deb.sh BINARY OUTDIR VERSION}
@@ -61,6 +63,6 @@ Description: small EC2 for people who own Linux hosts
  AWS CLI, SDKs, Terraform, Packer and Ansible are its clients, unmodified.
 CONTROL
 find "$tree" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
-dpkg-deb --root-owner-group -Zxz --build "$tree" "$out/mica_${version}_$arch.deb" >&2
+dpkg-deb --root-owner-group -Z"${MICA_DEB_COMPRESSION:-xz}" --build "$tree" "$out/mica_${version}_$arch.deb" >&2
 install -m 755 "$binary" "$out/mica-linux-$arch"
 (cd "$out" && sha256sum "mica_${version}_$arch.deb" "mica-linux-$arch" > SHA256SUMS)
