@@ -207,6 +207,7 @@ func runAgent(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink
 	linked, bg := newGroup(ctx)
 	bg.wg.Go(func() { up.Run(linked) })
 	defer bg.stop()
+	orderRunningUnits(ctx, log)
 	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
 	_, _ = daemon.SdNotify(false, daemon.SdNotifyReady) // without systemd there is nobody to tell
 	<-ctx.Done()

@@ -1,15 +1,18 @@
 package main
 
 import (
-	"errors"
+	"context"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/hostagent/blockserver"
+	"github.com/micacloud/mica/hostagent/systemd"
 )
 
 func blocksCommand() *cobra.Command {
@@ -34,7 +37,7 @@ func blocksFolder(runDir string) string { return filepath.Join(runDir, "blocks")
 // blockServer returns the agent's way to the server, which runs on when the agent ends.
 func blockServer(runDir string) *blockserver.Client {
 	return &blockserver.Client{Folder: blocksFolder(runDir), Start: func(folder string) error {
-		c, err := blocksProcess(runDir)
+		c, err := blocksProcess(context.Background(), systemd.Host{}, runDir)
 		if err != nil {
 			return err
 		}
@@ -52,22 +55,34 @@ func blockServer(runDir string) *blockserver.Client {
 	}}
 }
 
-// blocksProcess is the server's. systemd ends all that a service has started with it, unless that is a unit of its own.
-func blocksProcess(runDir string) (*exec.Cmd, error) {
+// blocksProcess returns the command that starts the block server. Under systemd the server is a separate unit.
+func blocksProcess(ctx context.Context, host systemd.Host, runDir string) (*exec.Cmd, error) {
 	args := []string{"blocks", "--run-dir", runDir}
-	if _, err := os.Stat("/run/systemd/system"); err == nil && os.Getenv("INVOCATION_ID") != "" {
+	if _, err := exec.LookPath("systemd-run"); err == nil && host.RunsMica() {
 		self, err := os.Executable()
 		if err != nil {
 			return nil, err
 		}
-		systemd, err := exec.LookPath("systemd-run")
-		if err == nil {
-			return exec.Command(systemd, append([]string{"--quiet", "--collect", "--description=Mica: snapshots for guests whose volumes are not here yet", "--", self}, args...)...), nil
-		} else if !errors.Is(err, exec.ErrNotFound) {
+		unit := systemd.Unit{Description: "block server for volumes that are loading from snapshots"}
+		command, err := host.Command(ctx, unit, append([]string{self}, args...)...)
+		if err != nil {
 			return nil, err
 		}
+		return exec.Command(command[0], command[1:]...), nil
 	}
 	c := exec.Command("/proc/self/exe", args...) // the file may be a newer program's by now
 	c.Args[0], c.Dir, c.SysProcAttr = "mica", "/", &syscall.SysProcAttr{Setsid: true}
 	return c, nil
+}
+
+// orderRunningUnits makes the units that an older release started stop after the guests. A failure is only logged, because
+// guests need the agent more than they need the ordering.
+func orderRunningUnits(ctx context.Context, log *slog.Logger) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	if units, err := (systemd.Host{}).OrderRunning(ctx); err != nil {
+		log.Warn("cannot order running units after the guests; wait for volumes to finish loading before a reboot", "err", err)
+	} else if len(units) > 0 {
+		log.Info("units of an older release now stop after the guests", "units", units)
+	}
 }

@@ -90,6 +90,7 @@ func up(ctx context.Context, cfg *config, log *slog.Logger) error {
 		return err
 	}
 	defer a.stop()
+	orderRunningUnits(ctx, log)
 	if err := s.serve(ctx); err != nil {
 		return err
 	}

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/hostagent/systemd"
 )
 
 // Names in a node's folder, which is HAProxy's working directory.
@@ -67,11 +69,12 @@ func (h haproxy) master() int {
 }
 
 // start leaves HAProxy running in the calling thread's network namespace.
-func (h haproxy) start() error {
+func (h haproxy) start(ctx context.Context, host systemd.Host) (err error) {
 	args := []string{"haproxy", "-W", "-D", "-f", configFile, "-p", pidFile, "-S", "unix@" + masterSocket}
-	if _, err := os.Stat("/run/systemd/system"); err == nil && os.Getenv("INVOCATION_ID") != "" {
-		// systemd ends all that a service has started with it, unless that is a unit of its own.
-		args = append([]string{"systemd-run", "--quiet", "--collect", "--scope", "--description=Mica: a load balancer's node", "--"}, args...)
+	if host.RunsMica() {
+		if args, err = host.Command(ctx, systemd.Unit{Description: "load balancer node", Scope: true}, args...); err != nil {
+			return fmt.Errorf("haproxy was not started: %w", err)
+		}
 	}
 	return h.run(args...)
 }

@@ -19,6 +19,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/systemd"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -111,7 +112,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 	if n.proxy.master() == 0 {
 		n.traffic.restart()
 		if err = n.proxy.write(want.files); err == nil {
-			err = n.InNamespace(n.proxy.start)
+			err = n.InNamespace(func() error { return n.proxy.start(ctx, systemd.Host{}) })
 		}
 		if err == nil {
 			err = n.proxy.await(ctx, want.version)
