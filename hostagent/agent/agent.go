@@ -4,6 +4,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -138,6 +139,7 @@ type Agent struct {
 	builds   firmware.Host // where the host's firmware for guests is
 
 	unbootable unbootable
+	replugged  replugged
 	snapshots  *snapshots
 	loading    *loading
 	transfers  *transfers
@@ -160,6 +162,8 @@ type network interface {
 	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
 	// Leases says what DHCP tells each of an instance's interfaces, for people.
 	Leases(b *agentpb.Boot) []string
+	// Answers reports whether a guest answers at an interface's primary address.
+	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
 	// Probe sends one packet in an interface's place.
 	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
 	// Watch looks out for one that is sent elsewhere.
@@ -394,12 +398,13 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			a.reports.forget(id)
 			a.steps.forget(id)
 			a.unbootable.forget(id)
+			a.replugged.forget(id)
 		}
 		if status != nil {
 			status.Steps = append(status.Steps, a.steps.of(id, status.Epoch)...)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
-				status.Impaired = a.unbootable.of(id, status.Epoch)
+				status.Impaired = cmp.Or(a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status))
 			}
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)

@@ -128,6 +128,7 @@ type world struct {
 	hyper   *sim.Hypervisor
 	socket  string
 	stop    func()
+	prepare func(*Agent) // if set, changes each agent before it runs
 }
 
 func newWorld(t *testing.T) *world {
@@ -176,6 +177,9 @@ func (w *world) start() {
 	})
 	if err != nil {
 		w.t.Fatal(err)
+	}
+	if w.prepare != nil {
+		w.prepare(a)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})

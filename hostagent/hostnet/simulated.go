@@ -82,6 +82,9 @@ func (n *Simulated) Run(ctx context.Context) {
 // Leases returns none.
 func (n *Simulated) Leases(*agentpb.Boot) []string { return nil }
 
+// Answers reports true: a simulated guest configures every interface that it is given.
+func (n *Simulated) Answers(context.Context, *agentpb.Interface) (bool, error) { return true, nil }
+
 // Objects returns none.
 func (n *Simulated) Objects(context.Context, *agentpb.Boot) ([]kernel.Object, error) {
 	return nil, nil

@@ -1,0 +1,105 @@
+package hostnet
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"os"
+	"slices"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// arpLimit is how long a guest may take to answer an ARP request.
+const arpLimit = time.Second
+
+// Answers reports whether a guest answers an ARP request for an interface's primary address.
+// Security groups and the guest's IP firewall do not affect the result.
+func (n *Network) Answers(ctx context.Context, i *agentpb.Interface) (answers bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, arpLimit)
+	defer cancel()
+	err = n.kernel.InNamespace(i.VpcId, func() (err error) {
+		answers, err = askARP(ctx, plan.BridgeName(i.SubnetId), plan.TapName(n.cfg.Prefix, i.Id), i)
+		return err
+	})
+	return answers, err
+}
+
+// askARP sends one request through a tap in the router's name, and waits for the reply until ctx ends.
+func askARP(ctx context.Context, bridge, tap string, i *agentpb.Interface) (bool, error) {
+	guestMAC, errMAC := net.ParseMAC(i.Mac)
+	guestIP, errIP := netip.ParseAddr(i.PrivateIp)
+	routerMAC, routerIP, errRouter := router(bridge)
+	if err := errors.Join(errMAC, errIP, errRouter); err != nil {
+		return false, err
+	}
+	socket, err := packetSocket(tap)
+	if err != nil {
+		return false, fmt.Errorf("open a packet socket on %s: %w", tap, err)
+	}
+	defer socket.Close()
+	defer context.AfterFunc(ctx, func() { _ = socket.SetReadDeadline(time.Now()) })()
+
+	// The EtherType, and the start of an ARP packet for IPv4 over Ethernet (RFC 826), up to the operation's last byte.
+	header := []byte{0x08, 0x06, 0, 1, 0x08, 0, 6, 4, 0}
+	const request, reply, macs = 1, 2, 12
+	frame := slices.Concat[[]byte](guestMAC, routerMAC, header, []byte{request},
+		routerMAC, routerIP, make([]byte, len(guestMAC)), guestIP.AsSlice())
+	if _, err := socket.Write(frame); err != nil {
+		return false, fmt.Errorf("send an ARP request through %s: %w", tap, err)
+	}
+	want := slices.Concat[[]byte](header, []byte{reply}, guestMAC, guestIP.AsSlice())
+	for frame = make([]byte, macs+len(want)); ; {
+		switch size, err := socket.Read(frame); {
+		case errors.Is(err, os.ErrDeadlineExceeded):
+			return false, nil
+		case err != nil:
+			return false, err
+		case size == len(frame) && bytes.Equal(frame[macs:], want):
+			return true, nil
+		}
+	}
+}
+
+// router returns the addresses of a subnet's router, which are those of its bridge.
+func router(bridge string) (net.HardwareAddr, net.IP, error) {
+	link, err := net.InterfaceByName(bridge)
+	if err != nil {
+		return nil, nil, fmt.Errorf("bridge %s: %w", bridge, err)
+	}
+	addresses, err := link.Addrs()
+	if err != nil {
+		return nil, nil, fmt.Errorf("bridge %s: %w", bridge, err)
+	}
+	for _, a := range addresses {
+		if subnet, ok := a.(*net.IPNet); ok && subnet.IP.To4() != nil {
+			return link.HardwareAddr, subnet.IP.To4(), nil
+		}
+	}
+	return nil, nil, fmt.Errorf("bridge %s has no IPv4 address", bridge)
+}
+
+// packetSocket opens a socket for all frames of a link. A socket for ARP only would receive nothing on a bridge's port.
+func packetSocket(name string) (*os.File, error) {
+	link, err := net.InterfaceByName(name)
+	if err != nil {
+		return nil, err
+	}
+	fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
+	if err != nil {
+		return nil, err
+	}
+	all := binary.NativeEndian.Uint16([]byte{0, unix.ETH_P_ALL}) // in network byte order
+	if err := unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: all, Ifindex: link.Index}); err != nil {
+		return nil, errors.Join(err, unix.Close(fd))
+	}
+	return os.NewFile(uintptr(fd), name), nil
+}
