@@ -84,7 +84,7 @@ func labUp() *cobra.Command {
 		},
 	}
 	f := c.Flags()
-	f.StringVar(&s.Name, "lab-name", "lab", "begins the name of the lab's one link on this machine")
+	f.StringVar(&s.Name, "lab-name", "lab", "name of the lab; its link on this machine is micalab_NAME")
 	f.IntVar(&s.Hosts, "hosts", 2, "hypervisor hosts")
 	f.IntVar(&s.Servers, "servers", 3, "servers of the control plane")
 	f.StringVar(&network, "range", "10.213.0.0/23", "network of the lab: the lower half for nodes, the upper for guests' public addresses")

@@ -99,8 +99,28 @@ func vacant(s Spec) error {
 			return fmt.Errorf("the range %s overlaps with %s, to which this machine has a route: choose another with --range", s.Range, p)
 		}
 	}
-	if _, err := os.Stat("/sys/class/net/" + s.Link()); err == nil {
-		return fmt.Errorf("a link %s is there already: is another lab of this name up?", s.Link())
+	for _, link := range s.links() {
+		if linkExists(link) {
+			return fmt.Errorf("the link %s already exists: is another lab of this name up?", link)
+		}
+	}
+	return nil
+}
+
+func linkExists(name string) bool {
+	_, err := os.Stat("/sys/class/net/" + name)
+	return err == nil
+}
+
+// removeLink deletes the machine's link to the lab. The kernel also deletes it some time after the switch has ended.
+func (l *Lab) removeLink() error {
+	for _, link := range l.Spec.links() {
+		if !linkExists(link) {
+			continue
+		}
+		if err := l.run("ip", "link", "del", link); err != nil && linkExists(link) {
+			return err
+		}
 	}
 	return nil
 }
@@ -128,7 +148,7 @@ func (l *Lab) PowerOn(ctx context.Context, name string) error {
 		if err := l.prepare(Node{Name: Switch}); err != nil {
 			return err
 		}
-		if err := l.boot(name); err != nil {
+		if err := l.boot(ctx, name); err != nil {
 			return err
 		}
 		return l.wireMachine(ctx)
@@ -140,7 +160,7 @@ func (l *Lab) PowerOn(ctx context.Context, name string) error {
 	if err := l.prepare(n); err != nil {
 		return err
 	}
-	if err := l.boot(name); err != nil {
+	if err := l.boot(ctx, name); err != nil {
 		return err
 	}
 	if err := l.wire(ctx, n); err != nil {
@@ -198,7 +218,7 @@ func (l *Lab) disk(dir string, mib int) error {
 }
 
 // boot starts a node's init in namespaces of its own.
-func (l *Lab) boot(name string) error {
+func (l *Lab) boot(ctx context.Context, name string) error {
 	dir := l.dir(name)
 	log, err := os.OpenFile(filepath.Join(dir, "log", "init.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -219,8 +239,29 @@ func (l *Lab) boot(name string) error {
 	if err := c.Start(); err != nil {
 		return err
 	}
-	go func() { _ = c.Wait() }() // it outlives us, or is reaped here
-	return atomicfile.Write(filepath.Join(dir, "init.pid"), []byte(strconv.Itoa(c.Process.Pid)), 0o600)
+	ctx, ended := context.WithCancelCause(ctx)
+	defer ended(nil)
+	go func() { // it outlives us, or is reaped here
+		_ = c.Wait()
+		ended(errors.New("its init ended"))
+	}()
+	if err := atomicfile.Write(filepath.Join(dir, "init.pid"), []byte(strconv.Itoa(c.Process.Pid)), 0o600); err != nil {
+		return err
+	}
+	return l.awaitInit(ctx, name)
+}
+
+// awaitInit waits until a node's new init can be recognized by its command line. Starting a process returns before the
+// kernel has finished exec, and until then the command line is empty.
+func (l *Lab) awaitInit(ctx context.Context, name string) error {
+	for l.init(name) == 0 {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(time.Millisecond):
+		}
+	}
+	return nil
 }
 
 // wireMachine gives the machine its one link to the lab.
@@ -230,7 +271,9 @@ func (l *Lab) wireMachine(ctx context.Context) error {
 	}
 	link, s := l.Spec.Link(), l.Spec
 	pid := strconv.Itoa(l.init(Switch))
-	_ = exec.Command("ip", "link", "del", link).Run() // the switch was off: its end is gone
+	if err := l.removeLink(); err != nil { // left from before the switch was powered off
+		return err
+	}
 	if err := l.run("ip", "link", "add", link, "type", "veth", "peer", "name", Machine, "netns", pid); err != nil {
 		return err
 	}
@@ -246,6 +289,11 @@ func (l *Lab) wireMachine(ctx context.Context) error {
 // wire plugs a node's eth0 into the switch.
 func (l *Lab) wire(_ context.Context, n Node) error {
 	port, pid := strconv.Itoa(l.init(Switch)), strconv.Itoa(l.init(n.Name))
+	if port == "0" {
+		return errors.New("the switch is off: `mica lab up` powers it on")
+	} else if pid == "0" {
+		return errors.New("its init ended")
+	}
 	_ = l.enter(Switch, "ip", "link", "del", n.Name).Run() // of before a power cut that has not been cleaned up yet
 	if err := l.run("ip", "link", "add", n.Name, "netns", port, "type", "veth", "peer", "name", "eth0", "netns", pid); err != nil {
 		return err
@@ -283,16 +331,7 @@ func (l *Lab) Down(ctx context.Context) error {
 	for _, n := range append(l.Spec.Nodes(), Node{Name: Switch}) {
 		errs = append(errs, l.PowerOff(ctx, n.Name))
 	}
-	there := func() bool {
-		_, err := os.Stat("/sys/class/net/" + l.Spec.Link())
-		return err == nil
-	}
-	if there() {
-		// The kernel takes it away with the switch, whose end is the other, in its own time.
-		if err := l.run("ip", "link", "del", l.Spec.Link()); err != nil && there() {
-			errs = append(errs, err)
-		}
-	}
+	errs = append(errs, l.removeLink())
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}

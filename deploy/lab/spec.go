@@ -13,7 +13,7 @@ import (
 
 // Spec is what a lab is to be.
 type Spec struct {
-	Name    string       // begins the name of its one link on the machine
+	Name    string       // ends the name of its one link on the machine
 	Binary  string       // the mica that nodes run
 	Hosts   int          // h1, h2, ...: hypervisor hosts with an agent
 	Servers int          // s1, s2, ...: control plane
@@ -107,8 +107,12 @@ func (s Spec) names() string {
 	return out
 }
 
-// Link is the name of the machine's link to the lab.
-func (s Spec) Link() string { return "mica-" + s.Name }
+// Link is the name of the machine's link to the lab. It has no dash, because a Mica on the same machine applies its
+// firewall rules to every link whose name begins with its prefix and a dash.
+func (s Spec) Link() string { return "micalab_" + s.Name }
+
+// links are the names that the link can have. A lab that an older release powered on has the second name.
+func (s Spec) links() []string { return []string{s.Link(), "mica-" + s.Name} }
 
 // Nodes are all but the switch, servers first.
 func (s Spec) Nodes() []Node {

@@ -1,0 +1,74 @@
+package lab
+
+import (
+	"context"
+	"errors"
+	"net/netip"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+// Mica's firewall rules match PREFIX-+, and its taps begin with "micat".
+func TestTheLinkIsNotTakenForOneOfMicas(t *testing.T) {
+	for _, name := range []string{"lab", "t123456"} {
+		if link := (Spec{Name: name}).Link(); strings.Contains(link, "-") || strings.HasPrefix(link, "micat") || len(link) > 15 {
+			t.Errorf("the link of the lab %s is %s", name, link)
+		}
+	}
+}
+
+func TestALabOfAnOlderReleaseGoesDown(t *testing.T) {
+	testkit.NeedRoot(t)
+	testkit.NeedProgram(t, "ip")
+	s := Spec{Name: "mo" + strconv.FormatInt(int64(os.Getpid()), 36), Servers: 1, Range: netip.MustParsePrefix("198.18.250.0/24")}
+	l, err := Create(filepath.Join(t.TempDir(), "lab"), s, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	old := "mica-" + s.Name
+	if err := l.run("ip", "link", "add", old, "type", "bridge"); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.run("ip", "link", "del", old) })
+	if _, err := Create(t.TempDir(), s, nil); err == nil || !strings.Contains(err.Error(), old) {
+		t.Errorf("a second lab of the same name: %v", err)
+	}
+	if err := l.Down(t.Context()); err != nil || linkExists(old) {
+		t.Errorf("after Down: error %v, link exists %v", err, linkExists(old))
+	}
+}
+
+// The process stands for an init in the middle of exec: its command line does not name the node until it reads a line.
+func TestANodeIsWiredOnlyAfterItsInitHasStarted(t *testing.T) {
+	l := &Lab{Dir: t.TempDir()}
+	c := exec.CommandContext(t.Context(), "sh", "-c", `read line; exec sh -c "read line" "$NODE"`)
+	c.Env = append(os.Environ(), "NODE="+l.dir(Switch))
+	input, err := c.StdinPipe()
+	if err = errors.Join(err, c.Start(), os.Mkdir(l.dir(Switch), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = c.Wait() })
+	if err := os.WriteFile(filepath.Join(l.dir(Switch), "init.pid"), []byte(strconv.Itoa(c.Process.Pid)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	over, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := l.awaitInit(over, Switch); !errors.Is(err, context.Canceled) {
+		t.Errorf("before exec has finished, the wait ended with %v", err)
+	}
+	if err := l.wire(t.Context(), Node{Name: "h1"}); err == nil || !strings.Contains(err.Error(), "the switch is off") {
+		t.Errorf("wiring without a switch: %v", err)
+	}
+	if _, err := input.Write([]byte("\n")); err != nil {
+		t.Fatal(err)
+	}
+	if err := l.awaitInit(t.Context(), Switch); err != nil || l.init(Switch) != c.Process.Pid {
+		t.Errorf("after exec: error %v, init %d", err, l.init(Switch))
+	}
+}
