@@ -8,15 +8,26 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
 
 	"github.com/spf13/cobra"
 )
 
-// version is set by the Makefile from the repository's tags.
+// version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.
 var version = "dev"
 
+// builtVersion returns the version given to the linker, or else the module version that go install or go build recorded.
+func builtVersion(linked string, info *debug.BuildInfo) string {
+	if linked != "dev" || info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
+		return linked
+	}
+	return info.Main.Version
+}
+
 func main() {
+	info, _ := debug.ReadBuildInfo()
+	version = builtVersion(version, info)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := root().ExecuteContext(ctx); err != nil {
