@@ -153,6 +153,7 @@ func (v *supervisor) run(ctx context.Context) {
 		}
 		if err == nil {
 			v.log.Info("connected to libvirt", "uri", v.opt.URI)
+			v.sweepProfiles(ctx, s)
 			v.set(s, nil)
 			pause = v.opt.Backoff[0]
 			v.watch(ctx, s)
