@@ -152,22 +152,6 @@ func (h *host) tunnelPort(ctx context.Context, cfg Config) Check {
 	return c
 }
 
-// appArmor checks that a guest may have the sockets by which it moves to another host.
-func (h *host) appArmor(_ context.Context, _ Config) Check {
-	const policy = "/etc/apparmor.d/abstractions/libvirt-qemu"
-	c := Check{Name: "AppArmor", Status: Pass, Detail: "not in force"}
-	if h.read("/sys/module/apparmor/parameters/enabled") != "Y" || !h.exists(policy) {
-		return c
-	}
-	c.Detail = "libvirt's policy lets guests move"
-	if !strings.Contains(h.read(policy), "tunnelmigrate.dest") {
-		c.Status = Warn
-		c.Detail = policy + " does not let QEMU have the sockets of a migration: guests cannot move to or from this host, and a drain stops them"
-		c.Fix = `echo '  /{,var/}run/libvirt/**/*.tunnelmigrate.dest.* rw,' >> ` + policy + "; guests that run get it when they are started again"
-	}
-	return c
-}
-
 // seLinux checks that libvirt's log daemon may write where the consoles' logs are.
 func (h *host) seLinux(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "SELinux", Status: Pass, Detail: "not enforcing"}

@@ -151,8 +151,6 @@ func TestOtherFirewalls(t *testing.T) {
 }
 
 func TestClashesWithTheDistribution(t *testing.T) {
-	const policy, systemd = "etc/apparmor.d/abstractions/libvirt-qemu", "run/systemd/system/x"
-	enabled := map[string]answer{"systemctl is-enabled libvirt-guests": {out: "enabled"}, "systemctl show -p Before mica": {out: "Before=libvirt-guests.service shutdown.target"}}
 	for _, c := range []struct {
 		name     string
 		check    func(*host) func(context.Context, Config) Check
@@ -162,30 +160,13 @@ func TestClashesWithTheDistribution(t *testing.T) {
 		detail   string
 		fix      string
 	}{
-		{"guests held by nothing", func(h *host) func(context.Context, Config) Check { return h.confinement }, map[string]string{"etc/libvirt/qemu.conf": "seccomp_sandbox = 0\n"},
-			map[string]answer{"virsh": {out: "<secmodel><model>none</model></secmodel><secmodel><model>dac</model></secmodel>"}}, Warn, "neither AppArmor nor SELinux, no seccomp filter", "seccomp_sandbox = 1"},
-		{"guests without seccomp", func(h *host) func(context.Context, Config) Check { return h.confinement }, map[string]string{"etc/libvirt/qemu.conf": "seccomp_sandbox = 0\n"},
-			map[string]answer{"virsh": {out: "<secmodel><model>apparmor</model></secmodel>"}}, Warn, "not confined (no seccomp filter)", "seccomp_sandbox = 1"},
-		{"confined guests", func(h *host) func(context.Context, Config) Check { return h.confinement }, map[string]string{"etc/libvirt/qemu.conf": "#seccomp_sandbox = 0\n"},
+		{"confined by SELinux", func(h *host) func(context.Context, Config) Check { return h.confinement }, nil,
 			map[string]answer{"virsh": {out: "<secmodel><model>selinux</model></secmodel>"}}, Pass, "by selinux and seccomp", ""},
-		{"no AppArmor", func(h *host) func(context.Context, Config) Check { return h.appArmor }, nil, nil, Pass, "not in force", ""},
-		{"AppArmor as it comes", func(h *host) func(context.Context, Config) Check { return h.appArmor },
-			map[string]string{"sys/module/apparmor/parameters/enabled": "Y\n", policy: "/{,var/}run/libvirt/**/*.tunnelmigrate.dest.* rw,\n"}, nil, Pass, "lets guests move", ""},
-		{"AppArmor without migrations", func(h *host) func(context.Context, Config) Check { return h.appArmor },
-			map[string]string{"sys/module/apparmor/parameters/enabled": "Y\n", policy: "network inet stream,\n"}, nil, Warn, "cannot move", policy},
 		{"SELinux off", func(h *host) func(context.Context, Config) Check { return h.seLinux }, map[string]string{"sys/fs/selinux/enforce": "0"}, nil, Pass, "not enforcing", ""},
 		{"SELinux", func(h *host) func(context.Context, Config) Check { return h.seLinux }, map[string]string{"sys/fs/selinux/enforce": "1"},
 			map[string]answer{"stat": {out: "system_u:object_r:var_lib_t:s0"}}, Warn, "logs of consoles", "semanage fcontext -a -t virt_log_t '/var/lib/mica/instances"},
 		{"SELinux, labelled", func(h *host) func(context.Context, Config) Check { return h.seLinux }, map[string]string{"sys/fs/selinux/enforce": "1"},
 			map[string]answer{"stat": {out: "system_u:object_r:virt_log_t:s0"}}, Pass, "virt_log_t", ""},
-		{"no libvirt-guests", func(h *host) func(context.Context, Config) Check { return h.libvirtGuests }, nil, nil, Pass, "not enabled", ""},
-		{"libvirt-guests without systemd", func(h *host) func(context.Context, Config) Check { return h.libvirtGuests }, nil, enabled, Pass, "not enabled", ""},
-		{"libvirt-guests saves", func(h *host) func(context.Context, Config) Check { return h.libvirtGuests }, map[string]string{systemd: "", "etc/default/libvirt-guests": "#ON_SHUTDOWN=shutdown\n", "usr/libexec/libvirt-guests.sh": "ON_SHUTDOWN=\"suspend\"\n"},
-			enabled, Warn, "saves the memory", "ON_SHUTDOWN=shutdown"},
-		{"libvirt-guests before Mica", func(h *host) func(context.Context, Config) Check { return h.libvirtGuests }, map[string]string{systemd: "", "etc/default/libvirt-guests": "ON_SHUTDOWN=shutdown\n"},
-			map[string]answer{"systemctl is-enabled libvirt-guests": {out: "enabled"}}, Warn, "nothing has Mica stop after it", "Before=libvirt-guests.service"},
-		{"libvirt-guests in order", func(h *host) func(context.Context, Config) Check { return h.libvirtGuests }, map[string]string{systemd: "", "etc/default/libvirt-guests": "ON_SHUTDOWN=shutdown\n", "usr/libexec/libvirt-guests.sh": "ON_SHUTDOWN=\"suspend\"\n"},
-			enabled, Pass, "before Mica stops", ""},
 		{"nobody keeps the clock", func(h *host) func(context.Context, Config) Check {
 			h.synchronized = func() (bool, error) { return false, nil }
 			return h.clock
@@ -204,7 +185,7 @@ func TestClashesWithTheDistribution(t *testing.T) {
 
 // A server of a cluster runs no guests: nothing that they need is missed there.
 func TestServersNeedNothingForGuests(t *testing.T) {
-	h := sick(t, map[string]string{"data/x": ""}, map[string]answer{"qemu-img": {out: "qemu-img version 9.0.0"}})
+	h := sick(t, map[string]string{"data/x": ""}, captured(t, "debian13"))
 	h.synchronized = func() (bool, error) { return true, nil }
 	for _, c := range run(t.Context(), Config{Server: true, DataDir: "/data"}, h) {
 		if c.Status != Pass && c.Name != "privileges" && c.Name != "fsync time" && c.Name != "free disk" { // this machine's

@@ -4,7 +4,9 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"net/netip"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
@@ -81,12 +83,27 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 	}
 	results := make([]Check, len(checks))
 	for i, check := range checks {
-		limited, cancel := context.WithTimeout(ctx, checkLimit)
-		results[i] = check(limited, cfg)
-		results[i].Fixable = results[i].apply != nil
-		cancel()
+		results[i] = runCheck(ctx, cfg, check)
 	}
 	return results
+}
+
+// runCheck runs one check within checkLimit. If the time runs out, the check's conclusion is dropped: its programs were
+// killed, so their failure says nothing about the host.
+func runCheck(ctx context.Context, cfg Config, check func(context.Context, Config) Check) Check {
+	ctx, cancel := context.WithTimeout(ctx, checkLimit)
+	defer cancel()
+	c := check(ctx, cfg)
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		c.Status, c.Detail, c.apply = Warn, "the check timed out, so the result is unknown", nil
+		c.Fix = "run mica doctor again when the host is less busy"
+		if strings.HasPrefix(c.Name, "libvirt ") || c.Name == "confinement" {
+			c.Detail += ": libvirt can take minutes to answer after it starts, while it examines QEMU"
+			c.Fix = "run mica doctor again when `virsh -c qemu:///system version` has answered; if it hangs, restart libvirtd"
+		}
+	}
+	c.Fixable = c.apply != nil
+	return c
 }
 
 // server says why so little is looked at.

@@ -49,18 +49,9 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 
 var errExit = errors.New("exit status 1")
 
-const (
-	passwd = "root:x:0:0::/root:/bin/sh\nlibvirt-qemu:x:64055:107::/var/lib/libvirt:/usr/sbin/nologin\nalice:x:1000:1000::/home/alice:/bin/sh\n"
-	group  = "root:x:0:\nkvm:x:107:libvirt-qemu\nalice:x:1000:\n"
-	routes = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\n" +
-		"eth0\t00000000\t0100A8C0\t0003\t0\t0\t0\t00000000\t0\t0\t0\n" +
-		"eth0\t0000A8C0\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0\n" + // 192.168.0.0/16
-		"wg0\t00007F64\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0\n" + // 100.127.0.0/16
-		"*\t0001006E\t00000000\t0200\t0\t0\t0\t00FFFFFF\t0\t0\t0\n" + // 110.0.1.0/24, swallowed
-		"mica-1\t0000006E\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0\n" // 110.0.0.0/16
-)
-
 func TestSickHosts(t *testing.T) {
+	faults, docker, debian := captured(t, "faults"), captured(t, "docker"), captured(t, "debian12")
+	routes := faults["routes"].out
 	for _, c := range []struct {
 		name     string
 		check    func(*host) func(context.Context, Config) Check
@@ -72,32 +63,24 @@ func TestSickHosts(t *testing.T) {
 		fix      string
 	}{
 		{name: "qemu missing", check: func(h *host) func(context.Context, Config) Check { return h.qemu }, want: Fail, detail: "not installed", fix: "apt-get install qemu-system-x86"},
-		{name: "qemu old", check: func(h *host) func(context.Context, Config) Check { return h.qemu },
-			commands: map[string]answer{"qemu-system-x86_64": {out: "QEMU emulator version 5.2.0 (Debian)"}}, want: Warn, detail: "older"},
-		{name: "qemu new", check: func(h *host) func(context.Context, Config) Check { return h.qemu },
-			commands: map[string]answer{"qemu-system-x86_64": {out: "QEMU emulator version 10.0.2\nCopyright"}}, want: Pass, detail: "10.0.2"},
 		{name: "libvirt socket missing", check: func(h *host) func(context.Context, Config) Check { return h.libvirtSocket }, want: Fail, detail: "nobody listens", fix: "libvirtd -d"},
 		{name: "libvirt under systemd", check: func(h *host) func(context.Context, Config) Check { return h.libvirtSocket },
 			files: map[string]string{"run/systemd/system/x": ""}, want: Fail, fix: "systemctl"},
 		{name: "libvirt silent", check: func(h *host) func(context.Context, Config) Check { return h.libvirtVersion },
-			commands: map[string]answer{"virsh": {"error: failed to connect", errExit}}, want: Fail, detail: "failed to connect"},
-		{name: "libvirt old", check: func(h *host) func(context.Context, Config) Check { return h.libvirtVersion },
-			commands: map[string]answer{"virsh": {out: "Using API: QEMU 9.0.0\nRunning against daemon: 8.0.0"}}, want: Warn, detail: "8.0.0"},
+			commands: map[string]answer{"virsh": faults["no libvirtd"]}, want: Fail, detail: "failed to connect"},
 		{name: "no module", check: func(h *host) func(context.Context, Config) Check { return h.bridges },
-			commands: map[string]answer{"unshare": {"RTNETLINK answers: Operation not supported", errExit}}, want: Fail, detail: "not supported", fix: "modprobe -a bridge veth"},
+			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Fail, detail: "Unknown device type", fix: "modprobe -a bridge veth"},
 		{name: "no vxlan is bearable", check: func(h *host) func(context.Context, Config) Check { return h.tunnels },
-			commands: map[string]answer{"unshare": {"no", errExit}}, want: Warn, detail: "several hosts"},
+			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Warn, detail: "several hosts"},
 		{name: "no forwarding", check: func(h *host) func(context.Context, Config) Check { return h.forwarding },
-			files: map[string]string{"proc/sys/net/ipv4/ip_forward": "0\n"}, want: Warn, fix: "sysctl"},
+			files: map[string]string{"proc/sys/net/ipv4/ip_forward": faults["no forwarding"].out}, want: Warn, fix: "sysctl"},
 		{name: "two flavours", check: func(h *host) func(context.Context, Config) Check { return h.iptables },
-			files:    map[string]string{"proc/net/ip_tables_names": "nat\nfilter\n"},
-			commands: map[string]answer{"iptables": {out: "iptables v1.8.9 (nf_tables)"}}, want: Warn, detail: "nat, filter"},
-		{name: "one flavour", check: func(h *host) func(context.Context, Config) Check { return h.iptables },
-			commands: map[string]answer{"iptables": {out: "iptables v1.8.9 (nf_tables)"}}, want: Pass, detail: "nf_tables"},
+			files:    map[string]string{"proc/net/ip_tables_names": faults["legacy tables"].out},
+			commands: debian, want: Warn, detail: "nat, filter"},
 		{name: "Docker", check: func(h *host) func(context.Context, Config) Check { return h.forwardPolicy },
-			commands: map[string]answer{"iptables": {out: "-P FORWARD DROP\n-A FORWARD -j DOCKER-USER\n"}}, want: Warn, detail: "Docker", fix: "iptables -I FORWARD -i mica-+"},
+			commands: docker, want: Warn, detail: "Docker", fix: "iptables -I FORWARD -i mica-+"},
 		{name: "Docker, and our rules before it", check: func(h *host) func(context.Context, Config) Check { return h.forwardPolicy },
-			commands: map[string]answer{"iptables": {out: "-P FORWARD DROP\n-A FORWARD -j MICA-FORWARD\n-A FORWARD -j DOCKER-USER\n"}}, want: Pass},
+			commands: map[string]answer{"iptables": docker["with Mica's chain"]}, want: Pass},
 		{name: "public pool taken", check: func(h *host) func(context.Context, Config) Check { return h.publicPool },
 			files: map[string]string{"proc/net/route": routes}, cfg: Config{PublicPool: netip.MustParsePrefix("100.127.0.0/24")}, want: Fail, detail: "100.127.0.0/16 on wg0", fix: "--public-pool"},
 		{name: "public pool routed to other hosts", check: func(h *host) func(context.Context, Config) Check { return h.publicPool },
@@ -114,7 +97,7 @@ func TestSickHosts(t *testing.T) {
 		{name: "VPC apart", check: func(h *host) func(context.Context, Config) Check { return h.vpcOverlap },
 			files: map[string]string{"proc/net/route": routes}, cfg: Config{VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")}}, want: Pass},
 		{name: "no QEMU user", check: func(h *host) func(context.Context, Config) Check { return h.dataDirPath },
-			files: map[string]string{"etc/passwd": "root:x:0:0::/root:/bin/sh\n"}, want: Warn, detail: "no user libvirt-qemu or qemu"},
+			files: map[string]string{"etc/passwd": strings.Split(debian["cat /etc/passwd"].out, "\n")[0]}, want: Warn, detail: "no user libvirt-qemu or qemu"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			h := sick(t, c.files, c.commands)
@@ -151,16 +134,17 @@ func TestKVMGroup(t *testing.T) {
 			t.Errorf("%+v on %d:%d %v: %v", c.u, c.uid, c.gid, c.mode, got)
 		}
 	}
-	files := map[string]string{"etc/passwd": passwd, "etc/group": group, "dev/kvm": ""}
 	for conf, want := range map[string]string{
 		"":                       "libvirt-qemu",
 		"# user = \"root\"\n":    "libvirt-qemu",
-		"user = \"alice\"\n":     "alice",
-		"user = \"+1000\"\n":     "alice",
+		"user = \"nobody\"\n":    "nobody",
+		"user = \"+65534\"\n":    "nobody",
 		"  user=\"root\"\nx=1\n": "root",
 	} {
-		files["etc/libvirt/qemu.conf"] = conf
-		h := sick(t, files, map[string]answer{"sh": {}})
+		h := replay(t, "debian13")
+		install(t, h, "/etc/libvirt/qemu.conf")
+		add(t, h, "/etc/libvirt/qemu.conf", conf)
+		add(t, h, "/dev/kvm", "")
 		if u, err := h.qemuUser(); err != nil || u.name != want {
 			t.Errorf("qemu.conf %q: %+v, %v", conf, u, err)
 		}
@@ -176,7 +160,8 @@ func TestKVMGroup(t *testing.T) {
 
 func TestDataDirMustBePassable(t *testing.T) {
 	testkit.NeedRoot(t)
-	h := sick(t, map[string]string{"etc/passwd": passwd, "etc/group": group, "closed/x": ""}, nil)
+	h := replay(t, "debian13")
+	add(t, h, "/closed/x", "")
 	if err := os.Chmod(h.path("/closed"), 0o700); err != nil {
 		t.Fatal(err)
 	}

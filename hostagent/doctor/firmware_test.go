@@ -1,18 +1,27 @@
 package doctor
 
 import (
-	"strings"
+	"encoding/json"
 	"testing"
 )
 
 func TestUEFI(t *testing.T) {
-	if c := sick(t, nil, nil).uefi(t.Context(), Config{}); c.Status != Warn || !strings.Contains(c.Fix, "ovmf") {
-		t.Errorf("without firmware: %+v", c)
+	h := sick(t, nil, nil)
+	expect(t, h.uefi(t.Context(), Config{}), Warn, "no UEFI firmware", "ovmf")
+
+	const description = "/usr/share/qemu/firmware/60-edk2-x86_64.json"
+	install(t, h, description)
+	expect(t, h.uefi(t.Context(), Config{}), Warn, "no UEFI firmware", "ovmf") // the files that it names are missing
+
+	var d struct {
+		Mapping struct {
+			Executable struct{ Filename string }
+			Variables  struct{ Filename string } `json:"nvram-template"`
+		}
 	}
-	h := sick(t, map[string]string{"/code": "", "/vars": "", "/usr/share/qemu/firmware/60-edk2.json": `{"interface-types": ["uefi"],
-		"mapping": {"device": "flash", "executable": {"filename": "/code", "format": "raw"}, "nvram-template": {"filename": "/vars", "format": "raw"}},
-		"targets": [{"architecture": "x86_64", "machines": ["pc-q35-*"]}]}`}, nil)
-	if c := h.uefi(t.Context(), Config{}); c.Status != Pass {
-		t.Errorf("with firmware: %+v", c)
+	if err := json.Unmarshal([]byte(h.read(description)), &d); err != nil {
+		t.Fatal(err)
 	}
+	install(t, h, d.Mapping.Executable.Filename, d.Mapping.Variables.Filename)
+	expect(t, h.uefi(t.Context(), Config{}), Pass, "can start by UEFI", "")
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -32,6 +33,7 @@ func command(ctx context.Context, name string, args ...string) (string, error) {
 	cmd.Env = append(os.Environ(), "LC_ALL=C")
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
+	cmd.WaitDelay = time.Second // a child of a killed shell may hold the output open
 	err := cmd.Run()
 	if ctx.Err() != nil {
 		err = fmt.Errorf("%s took too long", name)
