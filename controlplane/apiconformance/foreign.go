@@ -166,6 +166,7 @@ var Foreign = map[string][]string{
 	"DescribeInstanceCreditSpecifications": {"InvalidInstanceID.NotFound InstanceId.1={i}"},
 	"ModifyInstanceMetadataOptions":        {"InvalidInstanceID.NotFound InstanceId={i}&HttpTokens=required"},
 	"ModifyInstanceCreditSpecification":    {"OK InstanceCreditSpecification.1.InstanceId={i}&InstanceCreditSpecification.1.CpuCredits=standard", "OK InstanceCreditSpecification.1.InstanceId={i}&InstanceCreditSpecification.1.CpuCredits=standard&InstanceCreditSpecification.2.InstanceId={i}&InstanceCreditSpecification.2.CpuCredits=standard"},
+	"ModifyInstanceCpuOptions":             {"InvalidInstanceID.NotFound InstanceId={i}&CoreCount=1&ThreadsPerCore=1"},
 	"ModifyInstanceMaintenanceOptions":     {"InvalidInstanceID.NotFound InstanceId={i}&AutoRecovery=disabled"},
 	"ModifyPrivateDnsNameOptions":          {"InvalidInstanceID.NotFound InstanceId={i}&EnableResourceNameDnsARecord=true"},
 	"ModifySecurityGroupRules": {

@@ -39,6 +39,12 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 			Instance: b.InstanceId, Device: b.RootDevice, DeleteOnTermination: true, State: model.VolumeInUse,
 		},
 	}
+	hardware := fromHardware(b.Hardware)
+	out.Boot.Hardware = hardware
+	// The next start compares the topology with the type's, and clears Custom if they are equal.
+	out.Instance.CPU = model.CPUOptions{
+		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,
+	}
 	if !stray.Holds() {
 		out.Instance.Desired, out.Boot.Phase, out.Boot.Cause = model.WantStopped, model.PhaseEnded, model.EndAsked
 	}

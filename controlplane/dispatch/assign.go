@@ -191,11 +191,11 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 	}
 	out := &agentpb.Boot{
 		InstanceId: i.ID, Epoch: b.Epoch, Want: want(a.r, b, i), RebootCount: i.RebootCount,
-		Vcpus: int32(b.VCPUs), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
+		Vcpus: int32(b.GuestVCPUs()), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
 		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
 		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
 		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
-		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB),
+		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
 		Recoverable: lifecycle.Recoverable(a.r, i, b), LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 	}

@@ -1,6 +1,9 @@
 package dispatch
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -17,6 +20,10 @@ func (a *assigner) templates(h *model.Host) {
 			Id:    f.ID,
 			Guest: &agentpb.Boot{Vcpus: int32(f.VCPUs), MemoryMib: int64(f.MemoryMiB), MaxInterfaces: int32(f.Interfaces), Firmware: f.Firmware, UefiData: image.UefiData},
 			Root:  &agentpb.Volume{ImageDigest: image.Digest, SizeGib: int32(f.RootGiB)},
+		}
+		if a.r.Knows(6) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that continue from it
+			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
+			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
 		}
 		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
 		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})

@@ -31,6 +31,7 @@ var access = map[string]string{
 	"DescribeInstanceAttribute": "instance", "ModifyInstanceAttribute": "instance security-group", "ResetInstanceAttribute": "instance", "ModifyInstanceMetadataOptions": "instance", "ModifyPrivateDnsNameOptions": "instance",
 	"GetInstanceUefiData": "instance", "ModifyInstancePlacement": "instance placement-group dedicated-host", "ModifyInstanceCapacityReservationAttributes": "instance capacity-reservation",
 	"ModifyInstanceMetadataDefaults": "", "ModifyInstanceMaintenanceOptions": "instance", "ModifyInstanceCreditSpecification": "instance",
+	"ModifyInstanceCpuOptions":    "instance",
 	"AssociateIamInstanceProfile": "instance", "DisassociateIamInstanceProfile": "instance", "ReplaceIamInstanceProfileAssociation": "instance",
 
 	"RegisterImage": "+image snapshot", "CreateImage": "+image +snapshot instance", "CopyImage": "+image +snapshot", "DeregisterImage": "image", "DescribeImageAttribute": "image", "ModifyImageAttribute": "image", "ResetImageAttribute": "image",

@@ -40,7 +40,8 @@ func fastLaunchOf(c *action.Call, image string) *model.FastLaunch {
 func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
-		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" {
+		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
+		!l.cpu.IsDefault() {
 		return ""
 	}
 	return f.ID
@@ -102,7 +103,7 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 	}
 	f := &model.FastLaunch{
 		ID: ids.New(ids.Template), Owned: owner(c), Image: image.ID, Firmware: firmware, RootGiB: volumes[0].shape.SizeGiB,
-		Type: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Interfaces: t.Interfaces,
+		Type: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Interfaces: t.Interfaces, Threads: t.ThreadsPer,
 		State: model.FastLaunchEnabling, Reason: "Client.UserInitiated", Changed: c.Now(),
 	}
 	if from != nil {

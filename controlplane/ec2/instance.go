@@ -229,16 +229,6 @@ func bootMode(i *instanceRow) []string {
 
 func autoRecovery(i *instanceRow) string { return cmp.Or(i.AutoRecovery, "default") }
 
-func (a *API) cpuOptions(i *instanceRow) *gen.CpuOptions {
-	if t := a.deps.Types.Get(i.Type); t != nil {
-		return &gen.CpuOptions{CoreCount: new(int64(t.cores())), ThreadsPerCore: new(int64(t.ThreadsPer))}
-	}
-	if i.boot != nil { // the operator's file has changed since
-		return &gen.CpuOptions{CoreCount: new(int64(i.boot.VCPUs)), ThreadsPerCore: new(int64(1))}
-	}
-	return nil
-}
-
 func metadataOptions(i *model.Instance, state string) *gen.InstanceMetadataOptionsResponse {
 	return &gen.InstanceMetadataOptionsResponse{
 		State: &state, HttpTokens: &i.Metadata.HTTPTokens, HttpPutResponseHopLimit: new(int64(i.Metadata.HopLimit)),

@@ -233,7 +233,7 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 		return err
 	}
 	next := *i.Instance
-	next.Type = t.Name
+	next.Type, next.CPU = t.Name, t.fitCPU(i.CPU)
 	if t.Burstable != (next.CreditSpec != "") {
 		next.CreditSpec, err = credits(nil, t)
 	}

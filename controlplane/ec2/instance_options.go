@@ -17,6 +17,7 @@ func (a *API) registerInstanceOptions(r *wire.Registry[*action.Call]) {
 	wire.Check(r, "ModifyInstanceMaintenanceOptions", func(in *gen.ModifyInstanceMaintenanceOptionsRequest) error {
 		return oneOf("autoRecovery", in.AutoRecovery, "default", "disabled")
 	})
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCpuOptions", Mutates: true, Resource: "instance"}, a.modifyCPUOptions)
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCreditSpecification", Mutates: true, Resource: "instance"}, a.modifyCredits)
 	wire.Check(r, "ModifyInstanceCreditSpecification", func(in *gen.ModifyInstanceCreditSpecificationRequest) error {
 		for _, s := range in.InstanceCreditSpecifications {

@@ -98,7 +98,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 		}
 	}
 	next := *i
-	next.Store = instanceType.Store
+	next.Store, next.CPU = instanceType.Store, instanceType.fitCPU(i.CPU)
 	if err := a.spotAgain(c, &next, instanceType); err != nil {
 		return err
 	}
@@ -135,12 +135,14 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 		return schedule.Assignment{}, err
 	}
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
-	request.Features, request.DiskMiB = i.Needs(), i.Store.MiB()
+	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToWake(c, i)
 	place, why := a.placeNearVolumes(c, i, request)
 	elsewhere := slices.IndexFunc(request.Slots, func(s schedule.Slot) bool { return s.Count > 0 })
 	switch {
 	case i.Placement.Target != "" && elsewhere < 0:
 		return schedule.Assignment{}, reservationExceeded(i.Placement.Target)
+	case len(place.Assignments) == 0 && why.NoProcessor():
+		return schedule.Assignment{}, noProcessor(i, request.Processor)
 	case len(place.Assignments) == 0 && i.Placement.Tenancy != tenancyHost:
 		return schedule.Assignment{}, noCapacity(i.Type, zones, why)
 	case len(place.Assignments) == 0:

@@ -216,14 +216,6 @@ func toType(t *InstanceType) *gen.InstanceTypeInfo {
 	}
 }
 
-// toVCPUs shows the one way that the type's vCPUs are laid out in.
-func toVCPUs(t *InstanceType) *gen.VCpuInfo {
-	return &gen.VCpuInfo{
-		DefaultVCpus: new(int64(t.VCPUs)), DefaultCores: new(int64(t.cores())), DefaultThreadsPerCore: new(int64(t.ThreadsPer)),
-		ValidCores: []int64{int64(t.cores())}, ValidThreadsPerCore: []int64{int64(t.ThreadsPer)},
-	}
-}
-
 func toStore(t *InstanceType) *gen.InstanceStorageInfo {
 	if t.Store.Disks == 0 {
 		return nil

@@ -123,7 +123,7 @@ func (t *TypeTable) Add(it InstanceType) error {
 		return fmt.Errorf("instance type %s: acceleration %q: expecting kvm or tcg, or none for any", it.Name, it.Accel)
 	}
 	if it.ThreadsPer == 0 {
-		it.ThreadsPer = 2 - it.VCPUs%2
+		it.ThreadsPer = model.DefaultThreads(it.VCPUs)
 	}
 	it.Arch = cmp.Or(it.Arch, "x86_64")
 	it.Manufacturer = cmp.Or(it.Manufacturer, "Intel")

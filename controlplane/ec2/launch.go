@@ -54,6 +54,7 @@ type launch struct {
 	tags         map[string]model.Tags
 	metadata     model.MetadataOptions
 	credits      string
+	cpu          model.CPUOptions
 	place        model.Placement
 	profile      *model.InstanceProfile // nil: the guests have no role
 	firmware     []string               // what the guests start by; none is a BIOS
@@ -194,7 +195,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := checkFeatures(c, l.instanceType, l.hibernation()); err != nil {
 		return nil, err
 	}
-	if err := checkCPUOptions(in.CpuOptions, l.instanceType); err != nil {
+	if l.cpu, err = changeCPU(c, l.instanceType, model.CPUOptions{}, in.CpuOptions); err != nil {
 		return nil, err
 	}
 	if in.KeyName != nil && *in.KeyName != "" {
@@ -246,22 +247,6 @@ func (a *API) instanceType(name *string) (*InstanceType, error) {
 	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.", clip(*name))
 }
 
-func checkCPUOptions(o *gen.CpuOptionsRequest, t *InstanceType) error {
-	if o == nil {
-		return nil
-	}
-	if val(o.AmdSevSnp) == "enabled" {
-		return apierr.New("Unsupported", "The requested configuration is currently not supported: AMD SEV-SNP.")
-	}
-	if (o.CoreCount == nil) != (o.ThreadsPerCore == nil) {
-		return apierr.New("InvalidParameterCombination", "CoreCount and ThreadsPerCore must be specified together.")
-	}
-	if o.CoreCount != nil && (*o.CoreCount != int64(t.cores()) || *o.ThreadsPerCore != int64(t.ThreadsPer)) {
-		return apierr.New("Unsupported", "The requested configuration is currently not supported: %s always has %d cores with %d threads.", t.Name, t.cores(), t.ThreadsPer)
-	}
-	return nil
-}
-
 // credits returns the credit option of an instance, empty if its type is not burstable.
 func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error) {
 	switch {
@@ -306,7 +291,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (schedule.Placement, error)
 		return schedule.Placement{}, err
 	}
 	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
-	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store}).Needs()
+	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return schedule.Placement{}, err
@@ -351,7 +336,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
-		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c),
+		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
 	}
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey

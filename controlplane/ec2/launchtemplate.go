@@ -133,6 +133,9 @@ func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateR
 
 // putVersion adds a version to a template, and writes both.
 func putVersion(c *action.Call, t *model.LaunchTemplate, description string, data *gen.RequestLaunchTemplateData) (*model.LaunchTemplateVersion, error) {
+	if data.CpuOptions != nil && data.CpuOptions.NestedVirtualization != nil && !c.Knows(6) { // older servers would ignore it
+		return nil, store.ErrUpgrading
+	}
 	parameters, err := packParameters(data)
 	if err != nil {
 		return nil, err

@@ -84,7 +84,7 @@ func toHost(h *model.Host, u *model.HostUsage) schedule.Host {
 		VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB, VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
 		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
-		Firmware: h.Firmware, Features: h.Features, Disks: h.Disks,
+		Firmware: h.Firmware, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
 	}
 }
 

@@ -97,7 +97,8 @@ func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 
 func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment schedule.Assignment) *model.Boot {
 	now, machine, agent := tx.Now(), "", false
-	if h := store.Hosts.Get(tx, assignment.Host); h != nil {
+	h := store.Hosts.Get(tx, assignment.Host)
+	if h != nil {
 		machine, agent = h.Machine, slices.Contains(h.Features, model.FeatureGuestAgent)
 	}
 	return &model.Boot{
@@ -106,6 +107,7 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: assignment.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
 		Group: i.Placement.GroupID, Partition: assignment.Partition, Reservation: assignment.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
+		Hardware: hardwareOn(i, h),
 	}
 }
 

@@ -14,7 +14,7 @@ const codeHibernated = "Client.UserInitiatedHibernate"
 // Hibernate stops a running instance and has its host save the guest's memory for the next start.
 func Hibernate(tx *store.Tx, i *model.Instance) error {
 	next := *i
-	next.Memory = model.BootID(i.ID, i.Epoch)
+	next.Memory, next.Saved = model.BootID(i.ID, i.Epoch), savedGuest(tx, Boot(tx, i))
 	return want(tx, &next, model.WantStopped, false)
 }
 
@@ -40,7 +40,7 @@ func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instan
 
 // dropMemory has an instance's next guest boot, and says why where the instance was shown as hibernated.
 func dropMemory(i *model.Instance, why string) {
-	if i.Memory = ""; i.Reason.Code == codeHibernated {
+	if i.Memory, i.Saved = "", (model.SavedGuest{}); i.Reason.Code == codeHibernated {
 		i.Reason = model.ReasonFor("Client.UserInitiatedShutdown", why)
 	}
 }

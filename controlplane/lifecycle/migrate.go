@@ -58,7 +58,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy schedule.Policy) (*model.Bo
 	}
 	assignment := place.Assignments[0]
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
-	b.GuestAgent = old.GuestAgent
+	b.GuestAgent, b.Hardware = old.GuestAgent, old.Hardware
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
 	b.Move = model.Move{From: old.Host, Epoch: old.Epoch, By: by}
 	if err := store.Boots.Put(tx, b); err != nil {
@@ -154,6 +154,8 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 		return fmt.Sprintf("its hypervisor is older and has no machine type %s, which the guest keeps until the instance is stopped and started", machine)
 	case b.GuestAgent && !slices.Contains(h.Features, model.FeatureGuestAgent):
 		return "it runs an older release, whose guests have no channel for qemu-guest-agent"
+	case b.Hardware != (model.Hardware{}) && !slices.Contains(h.Features, model.FeatureHardware):
+		return "it runs an older release, which cannot provide the guest's CPU topology, network queues and I/O threads"
 	case was.CPU != "" && h.CPU != "" && was.CPU != h.CPU:
 		return fmt.Sprintf("its processor is %s, and the guest was started on %s", h.CPU, was.CPU)
 	}

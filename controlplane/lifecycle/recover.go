@@ -102,6 +102,7 @@ func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) 
 // requestOf asks for room for a boot like an instance's present one.
 func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) schedule.Request {
 	r := schedule.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
+	r.Processor = ProcessorToWake(tx, i)
 	switch i.Placement.Tenancy {
 	case "dedicated":
 		r.Tenancy = schedule.Dedicated

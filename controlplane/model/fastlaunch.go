@@ -21,6 +21,7 @@ type FastLaunch struct {
 	Interfaces int // at most
 	RootGiB    int
 	Firmware   []string
+	Threads    int `since:"6"` // per core; 0 is DefaultThreads
 
 	// The launch template that the type and the root's size came from, if any.
 	LaunchTemplate, LaunchTemplateVersion string

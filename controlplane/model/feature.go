@@ -7,6 +7,10 @@ const (
 	FeatureInstanceStore = "instance-store"
 	FeatureBalancer      = "load-balancer" // it has HAProxy
 	FeatureCeph          = "ceph"          // its volumes are in Ceph, and are not copied to or from hosts of another storage
+	// FeatureHardware: guests get their Boot's Hardware.
+	FeatureHardware = "guest-hardware"
+	// FeatureNested: guests can run virtual machines.
+	FeatureNested = "nested-virtualization"
 )
 
 // InstanceStore is scratch space on the host's own disk. It lasts over a reboot, and is empty after each start.
@@ -28,6 +32,12 @@ func (i *Instance) Needs() (features []string) {
 	}
 	if i.Store.Disks > 0 {
 		features = append(features, FeatureInstanceStore)
+	}
+	if !i.CPU.IsDefault() || i.HasSavedGuest() && i.Saved.Hardware != (Hardware{}) {
+		features = append(features, FeatureHardware)
+	}
+	if i.CPU.Nested == NestedEnabled {
+		features = append(features, FeatureNested)
 	}
 	return features
 }

@@ -99,6 +99,9 @@ type Instance struct {
 	// It is cleared when that guest runs. See lifecycle's memory.go.
 	Memory string `since:"4"`
 	Spot   Spot   `since:"5"`
+	// Saved describes the hibernated guest that Memory names. It is zero if the guest was hibernated before schema 6.
+	Saved SavedGuest `since:"6"`
+	CPU   CPUOptions `since:"6"`
 
 	// Desired, Epoch and what belongs to them are written by Run, Start, Stop, Reboot
 	// and TerminateInstances. Epoch numbers the boots; it grows with each start. The
@@ -241,6 +244,8 @@ type Boot struct {
 	// Spot says that its room can be taken back. AwaitsRoom says that Spot guests of its host have to end before it begins.
 	Spot       bool `since:"5"`
 	AwaitsRoom bool `since:"5"`
+
+	Hardware Hardware `since:"6"`
 }
 
 // Attempt is a host that could not start a guest, and why.

@@ -28,8 +28,9 @@ const (
 	noHost      = "not among those that will do"
 	noArch      = "of another architecture"
 	noAccel     = "without the acceleration"
+	noProcessor = "with another processor than the hibernated guest's"
 	noFirmware  = "without the firmware (UEFI)"
-	noFeature   = "of a release without hibernation or instance stores"
+	noFeature   = "without hibernation, instance stores, CPU options or nested virtualization"
 	noDisks     = "where guests cannot have so many disks"
 	noAllocated = "allocated as Dedicated Hosts"
 	noOwner     = "dedicated to others"
@@ -40,7 +41,7 @@ const (
 	noDisk      = "without disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noFirmware, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noMemory, noVCPUs, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noMemory, noVCPUs, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

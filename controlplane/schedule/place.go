@@ -253,6 +253,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noArch
 	case p.r.Accel != "" && h.Accel != p.r.Accel:
 		return noAccel
+	case !p.r.Processor.matches(h):
+		return noProcessor
 	case lacks(h.Firmware, p.r.Firmware):
 		return noFirmware
 	case lacks(h.Features, p.r.Features):

@@ -16,6 +16,7 @@ type Host struct {
 	Rack   string // as the operator says; empty is not known
 	Arch   string
 	Accel  string // kvm, tcg or sim
+	CPU    string // the model that guests see under KVM; empty is not known
 	Up     bool
 	Closed bool // cordoned or draining
 	Trust  Trust
@@ -201,6 +202,8 @@ type Request struct {
 	// they are to be taken. SlotsOnly leaves all other room alone.
 	Slots     []Slot
 	SlotsOnly bool
+	// Processor is set for a guest that continues from saved memory.
+	Processor Processor
 }
 
 // Slot is room on a host that a capacity reservation keeps for a number of boots of the

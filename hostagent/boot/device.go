@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -35,6 +36,8 @@ type NIC struct {
 	VPC    string `json:"vpc"`
 	Subnet string `json:"subnet"`
 	MAC    string `json:"mac"`
+	// Queues is the number of queue pairs; 0 is 1. The tap is made for it, and the guest's device must agree with the tap.
+	Queues int `json:"queues,omitempty"`
 
 	Parting
 	// Lost is when it was found that somebody had deleted the tap of a running guest. The guest
@@ -45,6 +48,11 @@ type NIC struct {
 func (n NIC) id() string       { return n.ID }
 func (n NIC) key() string      { return n.MAC }
 func (n NIC) parting() Parting { return n.Parting }
+
+// forGuest returns the interface as the hypervisor takes it.
+func (n NIC) forGuest(mtu int) hypervisor.NIC {
+	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, MTU: mtu, Queues: n.Queues}
+}
 
 // Disk is a volume besides the root, for as long as the guest may have its file open.
 type Disk struct {

@@ -252,7 +252,9 @@ func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *
 	}
 	for _, i := range want.GetInterfaces() {
 		if i.GetDetach() == agentpb.Interface_NO || r.Incoming != nil { // a guest that moves here brings it along
-			r.NICs = append(r.NICs, nicOf(i, tap))
+			nic := nicOf(i, tap)
+			nic.Queues = int(want.GetHardware().GetNetQueues())
+			r.NICs = append(r.NICs, nic)
 		}
 	}
 	for _, d := range want.GetDisks() {

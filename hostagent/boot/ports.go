@@ -65,7 +65,7 @@ type Network interface {
 	Apply(ctx context.Context, b *agentpb.Boot) error
 	// Tap says where an interface's tap is.
 	Tap(ctx context.Context, nic NIC) (TapState, error)
-	// CreateTap makes the tap in the host's namespace.
+	// CreateTap makes the tap in the host's namespace: a multiqueue tap if the interface has several queues.
 	CreateTap(ctx context.Context, nic NIC) error
 	// AttachTap moves the tap into its VPC's namespace, onto its bridge, and up.
 	AttachTap(ctx context.Context, nic NIC) error

@@ -262,9 +262,9 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		MaxDisks:      MaxDisks + len(store),
 	}
 	for _, n := range t.o.Record.NICs {
-		spec.NICs = append(spec.NICs, hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, MTU: t.MTU})
+		spec.NICs = append(spec.NICs, n.forGuest(t.MTU))
 	}
-	return spec, nil
+	return WithHardware(spec, t.want.GetHardware()), nil
 }
 
 // resume saves the intent first: from then on the guest may have run, and is never

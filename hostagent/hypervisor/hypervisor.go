@@ -103,6 +103,14 @@ type Spec struct {
 	GuestAgent    bool // a channel for qemu-guest-agent
 	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
 	Template bool
+
+	// Threads per core, in one socket. It divides VCPUs. 0 gives each vCPU its own socket.
+	Threads int
+	Nesting Nesting
+	// IOThreads is the number of threads that serve the disks, including those plugged later. 0 leaves them to QEMU's main loop.
+	IOThreads int
+	// Host is set by the hypervisor, not by the caller.
+	Host Host
 }
 
 // Accel is how guest instructions run.
@@ -165,6 +173,8 @@ type NIC struct {
 	Tap string
 	MAC string
 	MTU int // 0: the hypervisor's default
+	// Queues is the number of queue pairs; 0 is 1. The tap must be a multiqueue tap if and only if there are several.
+	Queues int
 }
 
 // Device is what a guest can be given and let go of while it runs: a NIC or a Disk.

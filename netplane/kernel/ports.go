@@ -288,7 +288,14 @@ func (k *Kernel) gatewayPattern() string {
 // CreateTap makes the persistent tap name in the host's namespace, ready for libvirt
 // to open (<interface type='ethernet'><target dev='...' managed='no'/>). A tap that
 // is already there, in whatever namespace, and that nobody has open is made again.
-func (k *Kernel) CreateTap(ctx context.Context, name string) error {
+func (k *Kernel) CreateTap(_ context.Context, name string) error { return k.createTap(name, 0) }
+
+// CreateMultiqueueTap is CreateTap for an interface with several queues. The kernel refuses to open a tap as the other kind.
+func (k *Kernel) CreateMultiqueueTap(_ context.Context, name string) error {
+	return k.createTap(name, unix.IFF_MULTI_QUEUE)
+}
+
+func (k *Kernel) createTap(name string, flags uint16) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.steps = nil
@@ -298,7 +305,7 @@ func (k *Kernel) CreateTap(ctx context.Context, name string) error {
 	if err := k.deleteTap(name, true); err != nil {
 		return err
 	}
-	return k.do("create tap "+name, func() error { return makeTap(name) })
+	return k.do("create tap "+name, func() error { return makeTap(name, flags) })
 }
 
 // DeleteTap removes a tap wherever it is. One that doesn't exist is no error.
@@ -343,7 +350,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 }
 
 // openTap attaches to a tap, making it when it doesn't exist.
-func openTap(name string) (*os.File, error) {
+func openTap(name string, flags uint16) (*os.File, error) {
 	f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
 	if err != nil {
 		return nil, err
@@ -353,7 +360,7 @@ func openTap(name string) (*os.File, error) {
 		f.Close()
 		return nil, err
 	}
-	ifr.SetUint16(unix.IFF_TAP | unix.IFF_NO_PI | unix.IFF_VNET_HDR)
+	ifr.SetUint16(unix.IFF_TAP | unix.IFF_NO_PI | unix.IFF_VNET_HDR | flags)
 	if err := unix.IoctlIfreq(int(f.Fd()), unix.TUNSETIFF, ifr); err != nil {
 		f.Close()
 		return nil, err
@@ -361,18 +368,41 @@ func openTap(name string) (*os.File, error) {
 	return f, nil
 }
 
+// tapBusy reports whether a process has a tap open.
 func tapBusy(name string) bool {
-	f, err := openTap(name)
+	f, err := openTap(name, 0)
 	if err == nil {
 		f.Close()
+	}
+	if errors.Is(err, unix.EINVAL) { // a multiqueue tap: opening it as one would succeed, and take packets from the guest
+		queues, err := openQueues(name)
+		return err != nil || queues > 0
 	}
 	return errors.Is(err, unix.EBUSY)
 }
 
+// openQueues counts the descriptors of a multiqueue tap. QEMU disables those that the guest does not use.
+func openQueues(name string) (int, error) {
+	req := nl.NewNetlinkRequest(unix.RTM_GETLINK, unix.NLM_F_ACK)
+	req.AddData(nl.NewIfInfomsg(unix.AF_UNSPEC))
+	req.AddData(nl.NewRtAttr(unix.IFLA_IFNAME, nl.ZeroTerminated(name)))
+	msgs, err := req.Execute(unix.NETLINK_ROUTE, 0)
+	queues := 0
+	for _, m := range msgs {
+		data := nlmsg.Find(m[unix.SizeofIfInfomsg:], unix.IFLA_LINKINFO, nl.IFLA_INFO_DATA)
+		for attr, value := range nlmsg.Attributes(data) {
+			if attr == unix.IFLA_TUN_NUM_QUEUES || attr == unix.IFLA_TUN_NUM_DISABLED_QUEUES {
+				queues += int(nl.NativeEndian().Uint32(value))
+			}
+		}
+	}
+	return queues, err
+}
+
 // makeTap makes a tap that outlives us and that only root may open: /dev/net/tun
 // itself is open to all, and a tap without an owner would be too.
-func makeTap(name string) error {
-	f, err := openTap(name)
+func makeTap(name string, flags uint16) error {
+	f, err := openTap(name, flags)
 	if err != nil {
 		return err
 	}

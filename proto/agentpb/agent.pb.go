@@ -73,6 +73,55 @@ func (Boot_Want) EnumDescriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{15, 0}
 }
 
+type Hardware_Nested int32
+
+const (
+	Hardware_HOST_DEFAULT Hardware_Nested = 0
+	Hardware_ENABLED      Hardware_Nested = 1
+	Hardware_DISABLED     Hardware_Nested = 2
+)
+
+// Enum value maps for Hardware_Nested.
+var (
+	Hardware_Nested_name = map[int32]string{
+		0: "HOST_DEFAULT",
+		1: "ENABLED",
+		2: "DISABLED",
+	}
+	Hardware_Nested_value = map[string]int32{
+		"HOST_DEFAULT": 0,
+		"ENABLED":      1,
+		"DISABLED":     2,
+	}
+)
+
+func (x Hardware_Nested) Enum() *Hardware_Nested {
+	p := new(Hardware_Nested)
+	*p = x
+	return p
+}
+
+func (x Hardware_Nested) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Hardware_Nested) Descriptor() protoreflect.EnumDescriptor {
+	return file_agent_proto_enumTypes[1].Descriptor()
+}
+
+func (Hardware_Nested) Type() protoreflect.EnumType {
+	return &file_agent_proto_enumTypes[1]
+}
+
+func (x Hardware_Nested) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Hardware_Nested.Descriptor instead.
+func (Hardware_Nested) EnumDescriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{16, 0}
+}
+
 // detach says that the guest is to let the interface go. It is its address's until it has,
 // or, FORCED, is cut off at once.
 type Interface_Detach int32
@@ -108,11 +157,11 @@ func (x Interface_Detach) String() string {
 }
 
 func (Interface_Detach) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[1].Descriptor()
+	return file_agent_proto_enumTypes[2].Descriptor()
 }
 
 func (Interface_Detach) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[1]
+	return &file_agent_proto_enumTypes[2]
 }
 
 func (x Interface_Detach) Number() protoreflect.EnumNumber {
@@ -121,7 +170,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21, 0}
+	return file_agent_proto_rawDescGZIP(), []int{22, 0}
 }
 
 type NATStatus_State int32
@@ -154,11 +203,11 @@ func (x NATStatus_State) String() string {
 }
 
 func (NATStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[2].Descriptor()
+	return file_agent_proto_enumTypes[3].Descriptor()
 }
 
 func (NATStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[2]
+	return &file_agent_proto_enumTypes[3]
 }
 
 func (x NATStatus_State) Number() protoreflect.EnumNumber {
@@ -167,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58, 0}
+	return file_agent_proto_rawDescGZIP(), []int{59, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -202,11 +251,11 @@ func (x AttachmentStatus_State) String() string {
 }
 
 func (AttachmentStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[3].Descriptor()
+	return file_agent_proto_enumTypes[4].Descriptor()
 }
 
 func (AttachmentStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[3]
+	return &file_agent_proto_enumTypes[4]
 }
 
 func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
@@ -215,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60, 0}
+	return file_agent_proto_rawDescGZIP(), []int{61, 0}
 }
 
 type VolumeStatus_State int32
@@ -251,11 +300,11 @@ func (x VolumeStatus_State) String() string {
 }
 
 func (VolumeStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[4].Descriptor()
+	return file_agent_proto_enumTypes[5].Descriptor()
 }
 
 func (VolumeStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[4]
+	return &file_agent_proto_enumTypes[5]
 }
 
 func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
@@ -264,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62, 0}
+	return file_agent_proto_rawDescGZIP(), []int{63, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -304,11 +353,11 @@ func (x SnapshotStatus_State) String() string {
 }
 
 func (SnapshotStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[5].Descriptor()
+	return file_agent_proto_enumTypes[6].Descriptor()
 }
 
 func (SnapshotStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[5]
+	return &file_agent_proto_enumTypes[6]
 }
 
 func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
@@ -317,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 0}
+	return file_agent_proto_rawDescGZIP(), []int{64, 0}
 }
 
 type Measurements struct {
@@ -1787,9 +1836,10 @@ type Boot struct {
 	Hibernate  bool   `protobuf:"varint,501,opt,name=hibernate,proto3" json:"hibernate,omitempty"`
 	GuestAgent bool   `protobuf:"varint,502,opt,name=guest_agent,json=guestAgent,proto3" json:"guest_agent,omitempty"` // the guest has a channel for qemu-guest-agent
 	// The instance store: empty disks that live as long as this boot.
-	StoreDisks    int32 `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
-	StoreGb       int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"`          // of each
-	LogConsole    bool  `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
+	StoreDisks    int32     `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
+	StoreGb       int32     `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"`          // of each
+	LogConsole    bool      `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
+	Hardware      *Hardware `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2020,6 +2070,91 @@ func (x *Boot) GetLogConsole() bool {
 	return false
 }
 
+func (x *Boot) GetHardware() *Hardware {
+	if x != nil {
+		return x.Hardware
+	}
+	return nil
+}
+
+// Hardware is fixed when a guest boots, and is the same in every Boot that continues the guest. Without it a guest has a
+// socket for each vCPU, one queue for each interface, and no I/O threads.
+type Hardware struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cores         int32                  `protobuf:"varint,1,opt,name=cores,proto3" json:"cores,omitempty"`                                      // of the only socket; cores times threads is the Boot's vcpus
+	Threads       int32                  `protobuf:"varint,2,opt,name=threads,proto3" json:"threads,omitempty"`                                  // per core
+	Nested        Hardware_Nested        `protobuf:"varint,3,opt,name=nested,proto3,enum=mica.agent.v1.Hardware_Nested" json:"nested,omitempty"` // whether the guest sees svm or vmx
+	NetQueues     int32                  `protobuf:"varint,4,opt,name=net_queues,json=netQueues,proto3" json:"net_queues,omitempty"`             // pairs of queues of each interface
+	IoThreads     int32                  `protobuf:"varint,5,opt,name=io_threads,json=ioThreads,proto3" json:"io_threads,omitempty"`             // shared by all disks
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Hardware) Reset() {
+	*x = Hardware{}
+	mi := &file_agent_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Hardware) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Hardware) ProtoMessage() {}
+
+func (x *Hardware) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Hardware.ProtoReflect.Descriptor instead.
+func (*Hardware) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Hardware) GetCores() int32 {
+	if x != nil {
+		return x.Cores
+	}
+	return 0
+}
+
+func (x *Hardware) GetThreads() int32 {
+	if x != nil {
+		return x.Threads
+	}
+	return 0
+}
+
+func (x *Hardware) GetNested() Hardware_Nested {
+	if x != nil {
+		return x.Nested
+	}
+	return Hardware_HOST_DEFAULT
+}
+
+func (x *Hardware) GetNetQueues() int32 {
+	if x != nil {
+		return x.NetQueues
+	}
+	return 0
+}
+
+func (x *Hardware) GetIoThreads() int32 {
+	if x != nil {
+		return x.IoThreads
+	}
+	return 0
+}
+
 // Template is a guest that the host boots once, without a network, and saves. Fast launches continue from it.
 type Template struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2032,7 +2167,7 @@ type Template struct {
 
 func (x *Template) Reset() {
 	*x = Template{}
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2044,7 +2179,7 @@ func (x *Template) String() string {
 func (*Template) ProtoMessage() {}
 
 func (x *Template) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2057,7 +2192,7 @@ func (x *Template) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Template.ProtoReflect.Descriptor instead.
 func (*Template) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16}
+	return file_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Template) GetId() string {
@@ -2092,7 +2227,7 @@ type TemplateStatus struct {
 
 func (x *TemplateStatus) Reset() {
 	*x = TemplateStatus{}
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2104,7 +2239,7 @@ func (x *TemplateStatus) String() string {
 func (*TemplateStatus) ProtoMessage() {}
 
 func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2117,7 +2252,7 @@ func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
 func (*TemplateStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{17}
+	return file_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TemplateStatus) GetId() string {
@@ -2147,7 +2282,7 @@ type Disk struct {
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2159,7 +2294,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2172,7 +2307,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{18}
+	return file_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -2215,7 +2350,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2227,7 +2362,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2240,7 +2375,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19}
+	return file_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *From) GetHost() string {
@@ -2278,7 +2413,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2290,7 +2425,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2303,7 +2438,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -2361,7 +2496,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2373,7 +2508,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2386,7 +2521,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Interface) GetId() string {
@@ -2484,7 +2619,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2496,7 +2631,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2509,7 +2644,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -2540,7 +2675,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2552,7 +2687,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2565,7 +2700,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *NATGateway) GetId() string {
@@ -2617,7 +2752,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2629,7 +2764,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2642,7 +2777,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Balancer) GetArn() string {
@@ -2693,7 +2828,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2705,7 +2840,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2718,7 +2853,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -2786,7 +2921,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2798,7 +2933,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2811,7 +2946,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -3022,7 +3157,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3034,7 +3169,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3047,7 +3182,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -3095,7 +3230,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3107,7 +3242,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3120,7 +3255,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -3239,7 +3374,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3251,7 +3386,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3264,7 +3399,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -3314,7 +3449,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3326,7 +3461,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3339,7 +3474,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Volume) GetId() string {
@@ -3458,7 +3593,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3470,7 +3605,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3483,7 +3618,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -3510,7 +3645,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3522,7 +3657,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3535,7 +3670,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -3557,7 +3692,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3569,7 +3704,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3582,7 +3717,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -3626,7 +3761,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3638,7 +3773,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3651,7 +3786,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Snapshot) GetId() string {
@@ -3740,7 +3875,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3752,7 +3887,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3765,7 +3900,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Import) GetUrl() string {
@@ -3833,7 +3968,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3845,7 +3980,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3858,7 +3993,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Export) GetId() string {
@@ -3922,7 +4057,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3934,7 +4069,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3947,7 +4082,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -3985,7 +4120,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3997,7 +4132,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4010,7 +4145,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Line) GetId() string {
@@ -4061,7 +4196,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4073,7 +4208,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4086,7 +4221,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *VPC) GetId() string {
@@ -4183,7 +4318,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4195,7 +4330,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4208,7 +4343,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ACL) GetId() string {
@@ -4239,7 +4374,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4251,7 +4386,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4264,7 +4399,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -4321,7 +4456,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4333,7 +4468,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4346,7 +4481,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Peering) GetId() string {
@@ -4387,7 +4522,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4399,7 +4534,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4412,7 +4547,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *PrefixList) GetId() string {
@@ -4443,7 +4578,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4455,7 +4590,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4468,7 +4603,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Name) GetHost() string {
@@ -4517,7 +4652,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4529,7 +4664,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4542,7 +4677,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *FlowLog) GetId() string {
@@ -4615,7 +4750,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4627,7 +4762,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4640,7 +4775,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -4693,7 +4828,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4705,7 +4840,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4718,7 +4853,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Subnet) GetId() string {
@@ -4780,7 +4915,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4792,7 +4927,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4805,7 +4940,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Route) GetDestination() string {
@@ -4834,7 +4969,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4846,7 +4981,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4859,7 +4994,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -4885,7 +5020,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4897,7 +5032,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4910,7 +5045,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Remote) GetId() string {
@@ -4982,7 +5117,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4994,7 +5129,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5007,7 +5142,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Group) GetId() string {
@@ -5061,7 +5196,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5073,7 +5208,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5086,7 +5221,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Neighbour) GetId() string {
@@ -5140,7 +5275,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5152,7 +5287,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5165,7 +5300,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Rule) GetId() string {
@@ -5241,7 +5376,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5253,7 +5388,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5266,7 +5401,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -5335,7 +5470,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5347,7 +5482,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5360,7 +5495,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -5383,7 +5518,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5395,7 +5530,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5408,7 +5543,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -5459,7 +5594,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5471,7 +5606,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5484,7 +5619,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -5562,7 +5697,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5574,7 +5709,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5587,7 +5722,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *NATStatus) GetId() string {
@@ -5630,7 +5765,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5642,7 +5777,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5655,7 +5790,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -5774,7 +5909,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5786,7 +5921,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5799,7 +5934,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -5827,7 +5962,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5839,7 +5974,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5852,7 +5987,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Step) GetName() string {
@@ -5892,7 +6027,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5904,7 +6039,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5917,7 +6052,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -5996,7 +6131,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6008,7 +6143,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6021,7 +6156,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -6132,7 +6267,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6144,7 +6279,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6157,7 +6292,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Command) GetId() uint64 {
@@ -6458,7 +6593,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6470,7 +6605,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6483,7 +6618,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -6502,7 +6637,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6514,7 +6649,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6527,7 +6662,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -6540,7 +6675,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6552,7 +6687,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6565,7 +6700,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -6586,7 +6721,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6598,7 +6733,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6611,7 +6746,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -6634,7 +6769,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6646,7 +6781,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6659,7 +6794,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *KeepState) GetName() string {
@@ -6704,7 +6839,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6716,7 +6851,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6729,7 +6864,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -6776,7 +6911,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6788,7 +6923,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6801,7 +6936,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -6857,7 +6992,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6869,7 +7004,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6882,7 +7017,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -6918,7 +7053,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6930,7 +7065,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6943,7 +7078,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -6980,7 +7115,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6992,7 +7127,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7005,7 +7140,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -7047,7 +7182,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7059,7 +7194,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7072,7 +7207,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -7099,7 +7234,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7111,7 +7246,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7124,7 +7259,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -7151,7 +7286,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7163,7 +7298,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7176,7 +7311,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -7204,7 +7339,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7216,7 +7351,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7229,7 +7364,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -7259,7 +7394,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7271,7 +7406,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7284,7 +7419,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -7324,7 +7459,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7336,7 +7471,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7349,7 +7484,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -7376,7 +7511,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7388,7 +7523,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7401,7 +7536,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -7475,7 +7610,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7487,7 +7622,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7500,7 +7635,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -7558,7 +7693,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7570,7 +7705,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7583,7 +7718,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -7625,7 +7760,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7637,7 +7772,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7650,7 +7785,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Watch) GetName() string {
@@ -7713,7 +7848,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7725,7 +7860,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7738,7 +7873,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *EndWatch) GetName() string {
@@ -7771,7 +7906,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7783,7 +7918,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7796,7 +7931,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -7861,7 +7996,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7873,7 +8008,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7886,7 +8021,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Sighting) GetLink() string {
@@ -7929,7 +8064,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7941,7 +8076,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7954,7 +8089,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -7998,7 +8133,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8010,7 +8145,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8023,7 +8158,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -8073,7 +8208,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8085,7 +8220,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8098,7 +8233,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Visitor) GetHostId() string {
@@ -8130,7 +8265,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8142,7 +8277,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8155,7 +8290,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 type TrustReply struct {
@@ -8167,7 +8302,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8179,7 +8314,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8192,7 +8327,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -8213,7 +8348,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8225,7 +8360,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8238,7 +8373,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -8270,7 +8405,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8282,7 +8417,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8295,7 +8430,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -8351,7 +8486,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8363,7 +8498,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8376,7 +8511,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -8406,7 +8541,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8418,7 +8553,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8431,7 +8566,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -8474,7 +8609,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8486,7 +8621,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8499,7 +8634,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 2}
+	return file_agent_proto_rawDescGZIP(), []int{25, 2}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -8594,7 +8729,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8606,7 +8741,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8619,7 +8754,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 3}
+	return file_agent_proto_rawDescGZIP(), []int{25, 3}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -8682,7 +8817,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8694,7 +8829,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8707,7 +8842,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 4}
+	return file_agent_proto_rawDescGZIP(), []int{25, 4}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -8741,7 +8876,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8753,7 +8888,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8766,7 +8901,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 5}
+	return file_agent_proto_rawDescGZIP(), []int{25, 5}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -8797,7 +8932,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8809,7 +8944,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8822,7 +8957,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 6}
+	return file_agent_proto_rawDescGZIP(), []int{25, 6}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -8883,7 +9018,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8895,7 +9030,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8908,7 +9043,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 7}
+	return file_agent_proto_rawDescGZIP(), []int{25, 7}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -8980,7 +9115,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8992,7 +9127,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9005,7 +9140,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 8}
+	return file_agent_proto_rawDescGZIP(), []int{25, 8}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -9054,7 +9189,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9066,7 +9201,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9079,7 +9214,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25, 1}
+	return file_agent_proto_rawDescGZIP(), []int{26, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -9214,7 +9349,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\x9d\b\n" +
+	"\x05value\"\xd3\b\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -9254,12 +9389,25 @@ const file_agent_proto_rawDesc = "" +
 	"storeDisks\x12\x1a\n" +
 	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\x12 \n" +
 	"\vlog_console\x18\xf9\x03 \x01(\bR\n" +
-	"logConsole\"<\n" +
+	"logConsole\x124\n" +
+	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
 	"WANT_ENDED\x10\x01\x12\x12\n" +
-	"\x0eWANT_DESTROYED\x10\x02\"p\n" +
+	"\x0eWANT_DESTROYED\x10\x02\"\xe7\x01\n" +
+	"\bHardware\x12\x14\n" +
+	"\x05cores\x18\x01 \x01(\x05R\x05cores\x12\x18\n" +
+	"\athreads\x18\x02 \x01(\x05R\athreads\x126\n" +
+	"\x06nested\x18\x03 \x01(\x0e2\x1e.mica.agent.v1.Hardware.NestedR\x06nested\x12\x1d\n" +
+	"\n" +
+	"net_queues\x18\x04 \x01(\x05R\tnetQueues\x12\x1d\n" +
+	"\n" +
+	"io_threads\x18\x05 \x01(\x05R\tioThreads\"5\n" +
+	"\x06Nested\x12\x10\n" +
+	"\fHOST_DEFAULT\x10\x00\x12\v\n" +
+	"\aENABLED\x10\x01\x12\f\n" +
+	"\bDISABLED\x10\x02\"p\n" +
 	"\bTemplate\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
 	"\x05guest\x18\x02 \x01(\v2\x13.mica.agent.v1.BootR\x05guest\x12)\n" +
@@ -9959,269 +10107,273 @@ func file_agent_proto_rawDescGZIP() []byte {
 	return file_agent_proto_rawDescData
 }
 
-var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 115)
+var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 116)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
-	(Interface_Detach)(0),        // 1: mica.agent.v1.Interface.Detach
-	(NATStatus_State)(0),         // 2: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0),  // 3: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),      // 4: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),    // 5: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),         // 6: mica.agent.v1.Measurements
-	(*Measurement)(nil),          // 7: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),         // 8: mica.agent.v1.MeasureReply
-	(*FromAgent)(nil),            // 9: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),              // 10: mica.agent.v1.ToAgent
-	(*Redirect)(nil),             // 11: mica.agent.v1.Redirect
-	(*Servers)(nil),              // 12: mica.agent.v1.Servers
-	(*Server)(nil),               // 13: mica.agent.v1.Server
-	(*Hello)(nil),                // 14: mica.agent.v1.Hello
-	(*Welcome)(nil),              // 15: mica.agent.v1.Welcome
-	(*History)(nil),              // 16: mica.agent.v1.History
-	(*Heartbeat)(nil),            // 17: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                // 18: mica.agent.v1.Lease
-	(*Update)(nil),               // 19: mica.agent.v1.Update
-	(*Item)(nil),                 // 20: mica.agent.v1.Item
-	(*Boot)(nil),                 // 21: mica.agent.v1.Boot
-	(*Template)(nil),             // 22: mica.agent.v1.Template
-	(*TemplateStatus)(nil),       // 23: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                 // 24: mica.agent.v1.Disk
-	(*From)(nil),                 // 25: mica.agent.v1.From
-	(*To)(nil),                   // 26: mica.agent.v1.To
-	(*Interface)(nil),            // 27: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),       // 28: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),           // 29: mica.agent.v1.NATGateway
-	(*Balancer)(nil),             // 30: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),           // 31: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),             // 32: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),      // 33: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),        // 34: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),          // 35: mica.agent.v1.AddressMeta
-	(*Volume)(nil),               // 36: mica.agent.v1.Volume
-	(*KeyRequest)(nil),           // 37: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),              // 38: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),           // 39: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),             // 40: mica.agent.v1.Snapshot
-	(*Import)(nil),               // 41: mica.agent.v1.Import
-	(*Export)(nil),               // 42: mica.agent.v1.Export
-	(*Upload)(nil),               // 43: mica.agent.v1.Upload
-	(*Line)(nil),                 // 44: mica.agent.v1.Line
-	(*VPC)(nil),                  // 45: mica.agent.v1.VPC
-	(*ACL)(nil),                  // 46: mica.agent.v1.ACL
-	(*ACLEntry)(nil),             // 47: mica.agent.v1.ACLEntry
-	(*Peering)(nil),              // 48: mica.agent.v1.Peering
-	(*PrefixList)(nil),           // 49: mica.agent.v1.PrefixList
-	(*Name)(nil),                 // 50: mica.agent.v1.Name
-	(*FlowLog)(nil),              // 51: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),          // 52: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),               // 53: mica.agent.v1.Subnet
-	(*Route)(nil),                // 54: mica.agent.v1.Route
-	(*Members)(nil),              // 55: mica.agent.v1.Members
-	(*Remote)(nil),               // 56: mica.agent.v1.Remote
-	(*Group)(nil),                // 57: mica.agent.v1.Group
-	(*Neighbour)(nil),            // 58: mica.agent.v1.Neighbour
-	(*Rule)(nil),                 // 59: mica.agent.v1.Rule
-	(*Report)(nil),               // 60: mica.agent.v1.Report
-	(*KeptGuests)(nil),           // 61: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),            // 62: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),           // 63: mica.agent.v1.HostStatus
-	(*NATStatus)(nil),            // 64: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),           // 65: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),     // 66: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                 // 67: mica.agent.v1.Step
-	(*VolumeStatus)(nil),         // 68: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),       // 69: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),              // 70: mica.agent.v1.Command
-	(*Screenshot)(nil),           // 71: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),             // 72: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),        // 73: mica.agent.v1.ReadVariables
-	(*MoveRepository)(nil),       // 74: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 75: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 76: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 77: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 78: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 79: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 80: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 81: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 82: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 83: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 84: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 85: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 86: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 87: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 88: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 89: mica.agent.v1.Counter
-	(*Watch)(nil),                // 90: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 91: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 92: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 93: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 94: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 95: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 96: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 97: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 98: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 99: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 100: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 101: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 102: mica.agent.v1.ConnectKeysReply
-	nil,                          // 103: mica.agent.v1.Measurement.ValuesEntry
-	nil,                          // 104: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 105: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),    // 106: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 107: mica.agent.v1.Balancer.Route
-	(*Balancer_Condition)(nil),   // 108: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 109: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 110: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 111: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 112: mica.agent.v1.Balancer.Target
-	nil,                          // 113: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                          // 114: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 115: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 116: mica.agent.v1.NodeStatus.Health
-	nil,                          // 117: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 118: mica.agent.v1.Metadata.NoticesEntry
-	nil,                          // 119: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 120: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
+	(Interface_Detach)(0),        // 2: mica.agent.v1.Interface.Detach
+	(NATStatus_State)(0),         // 3: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),  // 4: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),      // 5: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),    // 6: mica.agent.v1.SnapshotStatus.State
+	(*Measurements)(nil),         // 7: mica.agent.v1.Measurements
+	(*Measurement)(nil),          // 8: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),         // 9: mica.agent.v1.MeasureReply
+	(*FromAgent)(nil),            // 10: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),              // 11: mica.agent.v1.ToAgent
+	(*Redirect)(nil),             // 12: mica.agent.v1.Redirect
+	(*Servers)(nil),              // 13: mica.agent.v1.Servers
+	(*Server)(nil),               // 14: mica.agent.v1.Server
+	(*Hello)(nil),                // 15: mica.agent.v1.Hello
+	(*Welcome)(nil),              // 16: mica.agent.v1.Welcome
+	(*History)(nil),              // 17: mica.agent.v1.History
+	(*Heartbeat)(nil),            // 18: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                // 19: mica.agent.v1.Lease
+	(*Update)(nil),               // 20: mica.agent.v1.Update
+	(*Item)(nil),                 // 21: mica.agent.v1.Item
+	(*Boot)(nil),                 // 22: mica.agent.v1.Boot
+	(*Hardware)(nil),             // 23: mica.agent.v1.Hardware
+	(*Template)(nil),             // 24: mica.agent.v1.Template
+	(*TemplateStatus)(nil),       // 25: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                 // 26: mica.agent.v1.Disk
+	(*From)(nil),                 // 27: mica.agent.v1.From
+	(*To)(nil),                   // 28: mica.agent.v1.To
+	(*Interface)(nil),            // 29: mica.agent.v1.Interface
+	(*PrivateAddress)(nil),       // 30: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),           // 31: mica.agent.v1.NATGateway
+	(*Balancer)(nil),             // 32: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),           // 33: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),             // 34: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),      // 35: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),        // 36: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),          // 37: mica.agent.v1.AddressMeta
+	(*Volume)(nil),               // 38: mica.agent.v1.Volume
+	(*KeyRequest)(nil),           // 39: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),              // 40: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),           // 41: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),             // 42: mica.agent.v1.Snapshot
+	(*Import)(nil),               // 43: mica.agent.v1.Import
+	(*Export)(nil),               // 44: mica.agent.v1.Export
+	(*Upload)(nil),               // 45: mica.agent.v1.Upload
+	(*Line)(nil),                 // 46: mica.agent.v1.Line
+	(*VPC)(nil),                  // 47: mica.agent.v1.VPC
+	(*ACL)(nil),                  // 48: mica.agent.v1.ACL
+	(*ACLEntry)(nil),             // 49: mica.agent.v1.ACLEntry
+	(*Peering)(nil),              // 50: mica.agent.v1.Peering
+	(*PrefixList)(nil),           // 51: mica.agent.v1.PrefixList
+	(*Name)(nil),                 // 52: mica.agent.v1.Name
+	(*FlowLog)(nil),              // 53: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),          // 54: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),               // 55: mica.agent.v1.Subnet
+	(*Route)(nil),                // 56: mica.agent.v1.Route
+	(*Members)(nil),              // 57: mica.agent.v1.Members
+	(*Remote)(nil),               // 58: mica.agent.v1.Remote
+	(*Group)(nil),                // 59: mica.agent.v1.Group
+	(*Neighbour)(nil),            // 60: mica.agent.v1.Neighbour
+	(*Rule)(nil),                 // 61: mica.agent.v1.Rule
+	(*Report)(nil),               // 62: mica.agent.v1.Report
+	(*KeptGuests)(nil),           // 63: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),            // 64: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),           // 65: mica.agent.v1.HostStatus
+	(*NATStatus)(nil),            // 66: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),           // 67: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),     // 68: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                 // 69: mica.agent.v1.Step
+	(*VolumeStatus)(nil),         // 70: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),       // 71: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),              // 72: mica.agent.v1.Command
+	(*Screenshot)(nil),           // 73: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),             // 74: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),        // 75: mica.agent.v1.ReadVariables
+	(*MoveRepository)(nil),       // 76: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),            // 77: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),       // 78: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),           // 79: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),            // 80: mica.agent.v1.BlockList
+	(*GetBlock)(nil),             // 81: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),             // 82: mica.agent.v1.PutBlock
+	(*EndKept)(nil),              // 83: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),        // 84: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),          // 85: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),           // 86: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),           // 87: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),          // 88: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                // 89: mica.agent.v1.Probe
+	(*ProbeResult)(nil),          // 90: mica.agent.v1.ProbeResult
+	(*Counter)(nil),              // 91: mica.agent.v1.Counter
+	(*Watch)(nil),                // 92: mica.agent.v1.Watch
+	(*EndWatch)(nil),             // 93: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),          // 94: mica.agent.v1.WatchResult
+	(*Sighting)(nil),             // 95: mica.agent.v1.Sighting
+	(*Reply)(nil),                // 96: mica.agent.v1.Reply
+	(*Chunk)(nil),                // 97: mica.agent.v1.Chunk
+	(*Visitor)(nil),              // 98: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),         // 99: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),           // 100: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),   // 101: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),      // 102: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),   // 103: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),     // 104: mica.agent.v1.ConnectKeysReply
+	nil,                          // 105: mica.agent.v1.Measurement.ValuesEntry
+	nil,                          // 106: mica.agent.v1.Balancer.AttributesEntry
+	nil,                          // 107: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),    // 108: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),       // 109: mica.agent.v1.Balancer.Route
+	(*Balancer_Condition)(nil),   // 110: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),       // 111: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil), // 112: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),       // 113: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),      // 114: mica.agent.v1.Balancer.Target
+	nil,                          // 115: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                          // 116: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                          // 117: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),    // 118: mica.agent.v1.NodeStatus.Health
+	nil,                          // 119: mica.agent.v1.Metadata.TagsEntry
+	nil,                          // 120: mica.agent.v1.Metadata.NoticesEntry
+	nil,                          // 121: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                          // 122: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
-	7,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	103, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	14,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	17,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	60,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	94,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	15,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	19,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	70,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	18,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	11,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	12,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	13,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	13,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	16,  // 14: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	20,  // 15: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	16,  // 16: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	21,  // 17: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	36,  // 18: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	45,  // 19: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	57,  // 20: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	56,  // 21: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	29,  // 22: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	51,  // 23: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	49,  // 24: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	55,  // 25: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	58,  // 26: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	40,  // 27: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	44,  // 28: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	42,  // 29: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	22,  // 30: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
+	105, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	18,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	62,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	96,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	16,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	20,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	72,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	19,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	17,  // 14: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	21,  // 15: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	17,  // 16: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	22,  // 17: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	38,  // 18: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	47,  // 19: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	59,  // 20: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	58,  // 21: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	31,  // 22: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	53,  // 23: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	51,  // 24: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	57,  // 25: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	60,  // 26: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	42,  // 27: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	46,  // 28: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	44,  // 29: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	24,  // 30: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 31: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	27,  // 32: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	32,  // 33: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	25,  // 34: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	26,  // 35: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	24,  // 36: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	21,  // 37: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	36,  // 38: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	1,   // 39: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	28,  // 40: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	1,   // 41: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	27,  // 42: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	30,  // 43: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	104, // 44: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	106, // 45: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	110, // 46: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	105, // 47: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	115, // 48: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	117, // 49: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	34,  // 50: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	33,  // 51: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	118, // 52: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	35,  // 53: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	39,  // 54: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	43,  // 55: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	41,  // 56: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	53,  // 57: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	50,  // 58: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	46,  // 59: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	48,  // 60: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	52,  // 61: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	47,  // 62: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	54,  // 63: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	59,  // 64: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	50,  // 65: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	65,  // 66: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	68,  // 67: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	64,  // 68: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	31,  // 69: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	69,  // 70: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	23,  // 71: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 72: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	63,  // 73: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	62,  // 74: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	21,  // 75: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	36,  // 76: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	36,  // 77: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	2,   // 78: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	67,  // 79: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	66,  // 80: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	3,   // 81: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	4,   // 82: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	5,   // 83: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	82,  // 84: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	83,  // 85: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	86,  // 86: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	87,  // 87: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	90,  // 88: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	91,  // 89: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	81,  // 90: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	77,  // 91: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	79,  // 92: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	80,  // 93: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	74,  // 94: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	75,  // 95: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	76,  // 96: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	84,  // 97: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	73,  // 98: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	85,  // 99: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	71,  // 100: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	72,  // 101: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	89,  // 102: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	93,  // 103: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	89,  // 104: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	96,  // 105: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	119, // 106: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	120, // 107: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	107, // 108: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	113, // 109: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	108, // 110: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	109, // 111: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	114, // 112: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	111, // 113: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	112, // 114: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	116, // 115: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	9,   // 116: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	95,  // 117: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	99,  // 118: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	95,  // 119: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	97,  // 120: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	37,  // 121: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	101, // 122: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	6,   // 123: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	10,  // 124: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	95,  // 125: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	100, // 126: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	95,  // 127: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	98,  // 128: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	38,  // 129: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	102, // 130: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	8,   // 131: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	124, // [124:132] is the sub-list for method output_type
-	116, // [116:124] is the sub-list for method input_type
-	116, // [116:116] is the sub-list for extension type_name
-	116, // [116:116] is the sub-list for extension extendee
-	0,   // [0:116] is the sub-list for field type_name
+	29,  // 32: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	34,  // 33: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	27,  // 34: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	28,  // 35: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	26,  // 36: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	23,  // 37: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 38: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	22,  // 39: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	38,  // 40: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 41: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	30,  // 42: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 43: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	29,  // 44: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	32,  // 45: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	106, // 46: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	108, // 47: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	112, // 48: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	107, // 49: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	117, // 50: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	119, // 51: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	36,  // 52: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	35,  // 53: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	120, // 54: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	37,  // 55: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	41,  // 56: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	45,  // 57: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	43,  // 58: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	55,  // 59: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	52,  // 60: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	48,  // 61: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	50,  // 62: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	54,  // 63: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	49,  // 64: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	56,  // 65: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	61,  // 66: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	52,  // 67: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	67,  // 68: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	70,  // 69: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	66,  // 70: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	33,  // 71: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	71,  // 72: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	25,  // 73: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	63,  // 74: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	65,  // 75: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	64,  // 76: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	22,  // 77: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	38,  // 78: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	38,  // 79: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	3,   // 80: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	69,  // 81: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	68,  // 82: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 83: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 84: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 85: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	84,  // 86: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	85,  // 87: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	88,  // 88: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	89,  // 89: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	92,  // 90: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	93,  // 91: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	83,  // 92: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	79,  // 93: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	81,  // 94: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	82,  // 95: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	76,  // 96: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	77,  // 97: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	78,  // 98: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	86,  // 99: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	75,  // 100: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	87,  // 101: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	73,  // 102: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	74,  // 103: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	91,  // 104: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	95,  // 105: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	91,  // 106: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	98,  // 107: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	121, // 108: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	122, // 109: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	109, // 110: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	115, // 111: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	110, // 112: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	111, // 113: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	116, // 114: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	113, // 115: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	114, // 116: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	118, // 117: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 118: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	97,  // 119: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	101, // 120: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	97,  // 121: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	99,  // 122: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	39,  // 123: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	103, // 124: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 125: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 126: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	97,  // 127: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	102, // 128: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	97,  // 129: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	100, // 130: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	40,  // 131: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	104, // 132: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 133: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	126, // [126:134] is the sub-list for method output_type
+	118, // [118:126] is the sub-list for method input_type
+	118, // [118:118] is the sub-list for extension type_name
+	118, // [118:118] is the sub-list for extension extendee
+	0,   // [0:118] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -10259,7 +10411,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[64].OneofWrappers = []any{
+	file_agent_proto_msgTypes[65].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -10284,8 +10436,8 @@ func file_agent_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
-			NumEnums:      6,
-			NumMessages:   115,
+			NumEnums:      7,
+			NumMessages:   116,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -858,6 +858,8 @@ func (v *CpuOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ThreadsPerCore = d.Int(k, 32)
 		case "AmdSevSnp":
 			v.AmdSevSnp = d.Enum(k, valuesAmdSevSnpSpecification)
+		case "NestedVirtualization":
+			v.NestedVirtualization = d.Enum(k, valuesNestedVirtualizationSpecification)
 		default:
 			d.Unknown(k)
 		}
@@ -6632,6 +6634,8 @@ func (v *LaunchTemplateCpuOptionsRequest) DecodeQuery(d *query.Decoder, n *query
 			v.ThreadsPerCore = d.Int(k, 32)
 		case "AmdSevSnp":
 			v.AmdSevSnp = d.Enum(k, valuesAmdSevSnpSpecification)
+		case "NestedVirtualization":
+			v.NestedVirtualization = d.Enum(k, valuesNestedVirtualizationSpecification)
 		default:
 			d.Unknown(k)
 		}
@@ -7496,6 +7500,28 @@ func (v *ModifyInstanceCapacityReservationAttributesRequest) DecodeQuery(d *quer
 	}
 	d.Require(v.InstanceId != nil, n, "InstanceId")
 	d.Require(v.CapacityReservationSpecification != nil, n, "CapacityReservationSpecification")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyInstanceCpuOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "CoreCount":
+			v.CoreCount = d.Int(k, 32)
+		case "ThreadsPerCore":
+			v.ThreadsPerCore = d.Int(k, 32)
+		case "NestedVirtualization":
+			v.NestedVirtualization = d.Enum(k, valuesNestedVirtualizationSpecification)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -10254,6 +10280,8 @@ var valuesMarketType = []string{"spot", "capacity-block"}
 
 var valuesMetadataDefaultHttpTokensState = []string{"optional", "required", "no-preference"}
 
+var valuesNestedVirtualizationSpecification = []string{"enabled", "disabled"}
+
 var valuesNetworkInterfaceAttribute = []string{"description", "groupSet", "sourceDestCheck", "attachment", "associatePublicIpAddress"}
 
 var valuesNetworkInterfaceCreationType = []string{"efa", "branch", "trunk"}
@@ -12041,6 +12069,14 @@ func (v *ModifyInstanceCapacityReservationAttributesRequest) AsksDryRun() (asked
 func (v *ModifyInstanceCapacityReservationAttributesRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyInstanceCpuOptionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyInstanceCpuOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyInstanceCreditSpecificationRequest) AsksDryRun() (asked, has bool) {

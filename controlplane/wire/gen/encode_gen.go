@@ -926,6 +926,7 @@ func (v *CpuOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<coreCount>", v.CoreCount)
 	b = xmlenc.Int(b, "<threadsPerCore>", v.ThreadsPerCore)
 	b = xmlenc.String(b, "<amdSevSnp>", v.AmdSevSnp)
+	b = xmlenc.String(b, "<nestedVirtualization>", v.NestedVirtualization)
 	return b
 }
 
@@ -6490,6 +6491,7 @@ func (v *LaunchTemplateCpuOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<coreCount>", v.CoreCount)
 	b = xmlenc.Int(b, "<threadsPerCore>", v.ThreadsPerCore)
 	b = xmlenc.String(b, "<amdSevSnp>", v.AmdSevSnp)
+	b = xmlenc.String(b, "<nestedVirtualization>", v.NestedVirtualization)
 	return b
 }
 
@@ -7081,6 +7083,18 @@ func (v *ModifyInstanceCapacityReservationAttributesResult) AppendXML(b []byte) 
 		return b
 	}
 	b = xmlenc.Bool(b, "<return>", v.Return)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyInstanceCpuOptionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.Int(b, "<coreCount>", v.CoreCount)
+	b = xmlenc.Int(b, "<threadsPerCore>", v.ThreadsPerCore)
+	b = xmlenc.String(b, "<nestedVirtualization>", v.NestedVirtualization)
 	return b
 }
 

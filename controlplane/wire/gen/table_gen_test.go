@@ -83,6 +83,9 @@ var table = wiretest.Table{
 	"ModifyInstanceCreditSpecification": func() (query.Decodable, protocol.Output) {
 		return new(gen.ModifyInstanceCreditSpecificationRequest), new(gen.ModifyInstanceCreditSpecificationResult)
 	},
+	"ModifyInstanceCpuOptions": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyInstanceCpuOptionsRequest), new(gen.ModifyInstanceCpuOptionsResult)
+	},
 	"DescribeInstanceTypes": func() (query.Decodable, protocol.Output) {
 		return new(gen.DescribeInstanceTypesRequest), new(gen.DescribeInstanceTypesResult)
 	},

@@ -694,16 +694,18 @@ type CopySnapshotResult struct {
 
 // CpuOptions is the structure of that name in the model.
 type CpuOptions struct {
-	CoreCount      *int64  `xml:"coreCount"`
-	ThreadsPerCore *int64  `xml:"threadsPerCore"`
-	AmdSevSnp      *string `xml:"amdSevSnp"`
+	CoreCount            *int64  `xml:"coreCount"`
+	ThreadsPerCore       *int64  `xml:"threadsPerCore"`
+	AmdSevSnp            *string `xml:"amdSevSnp"`
+	NestedVirtualization *string `xml:"nestedVirtualization"`
 }
 
 // CpuOptionsRequest is the structure of that name in the model.
 type CpuOptionsRequest struct {
-	CoreCount      *int64
-	ThreadsPerCore *int64
-	AmdSevSnp      *string
+	CoreCount            *int64
+	ThreadsPerCore       *int64
+	AmdSevSnp            *string
+	NestedVirtualization *string
 }
 
 // CreateCapacityReservationRequest is the structure of that name in the model.
@@ -4587,16 +4589,18 @@ type LaunchTemplateConfig struct {
 
 // LaunchTemplateCpuOptions is the structure of that name in the model.
 type LaunchTemplateCpuOptions struct {
-	CoreCount      *int64  `xml:"coreCount"`
-	ThreadsPerCore *int64  `xml:"threadsPerCore"`
-	AmdSevSnp      *string `xml:"amdSevSnp"`
+	CoreCount            *int64  `xml:"coreCount"`
+	ThreadsPerCore       *int64  `xml:"threadsPerCore"`
+	AmdSevSnp            *string `xml:"amdSevSnp"`
+	NestedVirtualization *string `xml:"nestedVirtualization"`
 }
 
 // LaunchTemplateCpuOptionsRequest is the structure of that name in the model.
 type LaunchTemplateCpuOptionsRequest struct {
-	CoreCount      *int64
-	ThreadsPerCore *int64
-	AmdSevSnp      *string
+	CoreCount            *int64
+	ThreadsPerCore       *int64
+	AmdSevSnp            *string
+	NestedVirtualization *string
 }
 
 // LaunchTemplateEbsBlockDevice is the structure of that name in the model.
@@ -5164,6 +5168,23 @@ type ModifyInstanceCapacityReservationAttributesRequest struct {
 // ModifyInstanceCapacityReservationAttributesResult is the structure of that name in the model.
 type ModifyInstanceCapacityReservationAttributesResult struct {
 	Return *bool `xml:"return"`
+}
+
+// ModifyInstanceCpuOptionsRequest is the structure of that name in the model.
+type ModifyInstanceCpuOptionsRequest struct {
+	InstanceId           *string
+	CoreCount            *int64
+	ThreadsPerCore       *int64
+	NestedVirtualization *string
+	DryRun               *bool
+}
+
+// ModifyInstanceCpuOptionsResult is the structure of that name in the model.
+type ModifyInstanceCpuOptionsResult struct {
+	InstanceId           *string `xml:"instanceId"`
+	CoreCount            *int64  `xml:"coreCount"`
+	ThreadsPerCore       *int64  `xml:"threadsPerCore"`
+	NestedVirtualization *string `xml:"nestedVirtualization"`
 }
 
 // ModifyInstanceCreditSpecificationRequest is the structure of that name in the model.

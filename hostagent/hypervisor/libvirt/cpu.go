@@ -5,11 +5,25 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// cpu gives a guest all that its acceleration can do: the host's own processor under
-// KVM, all that the emulator knows under TCG.
+// cpu gives a guest the host's own processor under KVM, and every feature of the emulator under TCG.
 func cpu(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.CPU = &libvirtxml.DomainCPU{Mode: "maximum"}
 	if spec.Accel == hypervisor.KVM {
 		d.CPU = &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none", Migratable: "on"}
+	}
+	feature := func(policy, name string) {
+		d.CPU.Features = append(d.CPU.Features, libvirtxml.DomainCPUFeature{Policy: policy, Name: name})
+	}
+	if spec.Threads > 0 {
+		d.CPU.Topology = &libvirtxml.DomainCPUTopology{Sockets: 1, Cores: spec.VCPUs / spec.Threads, Threads: spec.Threads}
+	}
+	// An AMD processor reports its threads only with topoext, which QEMU does not pass through unless asked.
+	// TCG does not implement it.
+	if spec.Threads > 1 && spec.Accel == hypervisor.KVM && spec.Host.AMD() {
+		feature("require", "topoext")
+	}
+	if !spec.Nests() {
+		feature("disable", "svm")
+		feature("disable", "vmx")
 	}
 }

@@ -25,24 +25,53 @@ func cut(have libvirtxml.DomainDisk) (plugCall, error) {
 		if err != nil || node == blank {
 			return err
 		}
-		size := 1 << 30 // nobody reads it
-		for _, step := range []struct {
-			command string
-			args    map[string]any
-		}{
-			{"blockdev-add", map[string]any{"driver": "null-co", "node-name": blank + "-null", "size": size, "read-zeroes": true}},
-			{"blockdev-add", map[string]any{"driver": "blkdebug", "node-name": blank, "image": blank + "-null",
-				"inject-error": []any{map[string]any{"event": "none", "errno": 5, "once": false, "immediately": true}}}},
-			{"qom-set", map[string]any{"path": "/machine/peripheral/" + alias, "property": "drive", "value": blank}},
-			{"blockdev-del", map[string]any{"node-name": node}},
-			{"blockdev-del", map[string]any{"node-name": strings.TrimSuffix(node, "-format") + "-storage"}},
-		} {
-			if err := q.do(step.command, step.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") { // of a try before
-				return err
-			}
+		if ioThreadOf(have) == nil {
+			return q.replaceNode(alias, node, blank)
 		}
-		return nil
+		// QEMU only replaces a node by one in the same thread. It moves a disk to its I/O thread and back whenever the guest
+		// resets the device, but all disks of a paused guest are in the main loop, as new nodes are.
+		return whilePaused(l, dom, func() error { return q.replaceNode(alias, node, blank) })
 	}, nil
+}
+
+// whilePaused calls do with the guest paused. A guest that was paused before stays paused.
+func whilePaused(l *golibvirt.Libvirt, dom golibvirt.Domain, do func() error) error {
+	state, _, err := l.DomainGetState(dom, 0)
+	if err != nil {
+		return err
+	}
+	if golibvirt.DomainState(state) != golibvirt.DomainRunning {
+		return do()
+	}
+	if err := l.DomainSuspend(dom); err != nil {
+		return err
+	}
+	return errors.Join(do(), l.DomainResume(dom))
+}
+
+// replaceNode puts a new node named blank, which fails all requests, behind a disk, and closes the old node.
+func (q qmp) replaceNode(alias, node, blank string) error {
+	type step struct {
+		command string
+		args    map[string]any
+	}
+	size := 1 << 30 // nobody reads it
+	steps := []step{
+		{"blockdev-add", map[string]any{"driver": "null-co", "node-name": blank + "-null", "size": size, "read-zeroes": true}},
+		{"blockdev-add", map[string]any{"driver": "blkdebug", "node-name": blank, "image": blank + "-null",
+			"inject-error": []any{map[string]any{"event": "none", "errno": 5, "once": false, "immediately": true}}}},
+		{"qom-set", map[string]any{"path": "/machine/peripheral/" + alias, "property": "drive", "value": blank}},
+		{"blockdev-del", map[string]any{"node-name": node}},
+	}
+	if name, ok := strings.CutSuffix(node, "-format"); ok { // newer libvirt gives raw disks only a storage node
+		steps = append(steps, step{"blockdev-del", map[string]any{"node-name": name + "-storage"}})
+	}
+	for _, s := range steps {
+		if err := q.do(s.command, s.args, nil); err != nil && !strings.Contains(err.Error(), "Duplicate nodes") { // of a try before
+			return err
+		}
+	}
+	return nil
 }
 
 // qmp speaks to a guest's QEMU.

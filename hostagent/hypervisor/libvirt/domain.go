@@ -40,6 +40,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 		OnCrash:    "destroy",
 		PM:         &libvirtxml.DomainPM{SuspendToMem: off, SuspendToDisk: off}, // nobody could wake it
 		Devices: &libvirtxml.DomainDeviceList{
+			Emulator:    spec.Host.Emulator,
 			Controllers: []libvirtxml.DomainController{{Type: "usb", Model: "none"}},
 		},
 	}

@@ -31,6 +31,7 @@ type Options struct {
 	Wait       time.Duration    // how long a call waits for a connection; 2 s
 	Backoff    [2]time.Duration // between connection attempts, first and longest; 100 ms, 5 s
 	Log        *slog.Logger     // slog.Default
+	Host       hypervisor.Host  // settings of all guests
 }
 
 func (o Options) withDefaults() Options {
@@ -113,6 +114,7 @@ func (c rebootCount) add(now time.Time) rebootCount {
 var (
 	_ hypervisor.Hypervisor = (*Driver)(nil)
 	_ hypervisor.Describer  = (*Driver)(nil)
+	_ hypervisor.Configured = (*Driver)(nil)
 )
 
 // Open returns a driver that connects in the background, and again whenever the
@@ -145,8 +147,12 @@ func (d *Driver) Close() {
 	<-d.done
 }
 
+// Host implements hypervisor.Configured.
+func (d *Driver) Host() hypervisor.Host { return d.opt.Host }
+
 // Start implements hypervisor.Hypervisor.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
+	spec.Host = d.opt.Host
 	return d.start(ctx, spec, func() (string, error) {
 		spec.VNC = spec.VNC && d.vnc(ctx, spec.Accel)
 		return DomainXML(d.opt.Prefix, spec)
@@ -200,8 +206,13 @@ func (d *Driver) start(ctx context.Context, spec hypervisor.Spec, definition fun
 // vnc asks what this QEMU can do; no answer is a no.
 func (d *Driver) vnc(ctx context.Context, a hypervisor.Accel) bool {
 	var caps string
+	var emulator golibvirt.OptString
+	if d.opt.Host.Emulator != "" {
+		emulator = golibvirt.OptString{d.opt.Host.Emulator}
+	}
 	err := d.conn.call(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
-		caps, err = l.ConnectGetDomainCapabilities(nil, golibvirt.OptString{"x86_64"}, golibvirt.OptString{"q35"}, golibvirt.OptString{virtType(a)}, 0)
+		caps, err = l.ConnectGetDomainCapabilities(emulator,
+			golibvirt.OptString{"x86_64"}, golibvirt.OptString{"q35"}, golibvirt.OptString{virtType(a)}, 0)
 		return err
 	})
 	return err == nil && hasVNC(caps)

@@ -41,8 +41,8 @@ func (d *Driver) hasAgent(ctx context.Context, instance string, dom golibvirt.Do
 	if g, err := d.look(ctx, dom, instance); err != nil || g.State != hypervisor.Running {
 		return false
 	}
-	have, err := d.devicesOf(ctx, dom)
-	return err == nil && slices.ContainsFunc(have.Channels, func(c libvirtxml.DomainChannel) bool {
+	def, err := d.liveDomain(ctx, dom)
+	return err == nil && slices.ContainsFunc(def.Devices.Channels, func(c libvirtxml.DomainChannel) bool {
 		return c.Target != nil && c.Target.VirtIO != nil && c.Target.VirtIO.State == "connected"
 	})
 }

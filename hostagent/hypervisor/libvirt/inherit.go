@@ -32,6 +32,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		return nil, errors.New("the guest started by another kind of firmware than this host has")
 	}
 	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
+	d.IOThreads = theirs.IOThreads
 	y.Controllers, y.Videos = x.Controllers, x.Videos
 	y.Graphics = nil
 	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
@@ -45,11 +46,16 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 			return nil, fmt.Errorf("the guest has no disk %s", y.Disks[i].Serial)
 		}
 		y.Disks[i].Address, y.Disks[i].Target = x.Disks[at].Address, x.Disks[at].Target
+		y.Disks[i].Driver.IOThread = ioThreadOf(x.Disks[at])
 	}
 	for i := range y.Interfaces {
 		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address)) // libvirt has them in the order in which they came
 		if at < 0 {
 			return nil, fmt.Errorf("the guest has no interface %s", y.Interfaces[i].MAC.Address)
+		}
+		if has, wanted := queuesOf(x.Interfaces[at]), queuesOf(y.Interfaces[i]); has != wanted { // the tap is made already
+			return nil, fmt.Errorf("interface %s of the guest has %d queues, but %d are assigned: stop and start the instance",
+				y.Interfaces[i].MAC.Address, has, wanted)
 		}
 		y.Interfaces[i].Address = x.Interfaces[at].Address
 	}

@@ -2,6 +2,8 @@ package libvirt
 
 import (
 	"context"
+	"fmt"
+	"os/exec"
 	"slices"
 	"strings"
 
@@ -14,6 +16,13 @@ var _ hypervisor.Machiner = (*Driver)(nil)
 
 // Machines implements hypervisor.Machiner.
 func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, error) {
+	if d.opt.Host.Emulator != "" { // libvirt's capabilities describe only its default QEMU
+		help, err := exec.CommandContext(ctx, d.opt.Host.Emulator, "-machine", "help").Output()
+		if err != nil {
+			return nil, fmt.Errorf("list the machine types of %s: %w", d.opt.Host.Emulator, err)
+		}
+		return machinesInHelp(string(help)), nil
+	}
 	var text string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
 		text, err = l.ConnectGetCapabilities()
@@ -51,4 +60,16 @@ func machinesOf(capabilities, virtType string) ([]string, error) {
 	}
 	slices.Sort(out)
 	return slices.Compact(out), nil
+}
+
+// machinesInHelp reads the versions of q35 from the output of QEMU's "-machine help".
+func machinesInHelp(help string) []string {
+	var out []string
+	for line := range strings.Lines(help) {
+		if strings.HasPrefix(line, "pc-q35-") {
+			out = append(out, strings.Fields(line)[0])
+		}
+	}
+	slices.Sort(out)
+	return out
 }

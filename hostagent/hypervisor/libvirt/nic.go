@@ -26,7 +26,19 @@ func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 	if n.MTU > 0 {
 		i.MTU = &libvirtxml.DomainInterfaceMTU{Size: uint(n.MTU)}
 	}
+	// The driver is not named: libvirt then uses vhost under KVM if the host has /dev/vhost-net, and QEMU's own otherwise.
+	if n.Queues > 1 {
+		i.Driver = &libvirtxml.DomainInterfaceDriver{Queues: uint(n.Queues)}
+	}
 	return i
+}
+
+// queuesOf returns the number of queue pairs of an interface.
+func queuesOf(i libvirtxml.DomainInterface) uint {
+	if i.Driver == nil {
+		return 1
+	}
+	return max(i.Driver.Queues, 1)
 }
 
 // ports adds the PCIe root ports of the devices that a guest may get later: QEMU can plug

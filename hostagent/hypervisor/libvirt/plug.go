@@ -19,16 +19,17 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	fail := func(err error) error {
 		return fmt.Errorf("plug %s of %s/%d %s: %w", dev.Key(), instance, epoch, want, err)
 	}
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, def, err := d.domainNow(ctx, instance, epoch)
 	if err != nil {
 		return fail(err)
 	}
+	have := def.Devices
 	var call plugCall
 	switch dev := dev.(type) {
 	case hypervisor.NIC:
 		call, err = plugNIC(have.Interfaces, dev, want)
 	case hypervisor.Disk:
-		call, err = plugDisk(have.Disks, dev, want)
+		call, err = plugDisk(def, dev, want)
 	}
 	if err != nil {
 		return fail(err)
@@ -113,7 +114,8 @@ func plugNIC(have []libvirtxml.DomainInterface, nic hypervisor.NIC, want hypervi
 	}, err
 }
 
-func plugDisk(have []libvirtxml.DomainDisk, disk hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
+func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
+	have := def.Devices.Disks
 	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial })
 	switch {
 	case at < 0 && want != hypervisor.Up:
@@ -125,7 +127,7 @@ func plugDisk(have []libvirtxml.DomainDisk, disk hypervisor.Disk, want hyperviso
 	case at < 0 && disk.Path == "":
 		return nil, errors.New("the guest does not have it")
 	case at < 0:
-		d := newDisk(disk, freeName(have, disk.Name))
+		d := newDisk(def, disk)
 		text, err := d.Marshal()
 		return attach(text), err
 	}
@@ -150,6 +152,15 @@ func linkState(word string) hypervisor.DeviceState {
 
 // devicesNow returns a guest that has not ended, and the devices that it has.
 func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.DomainDeviceList, error) {
+	dom, def, err := d.domainNow(ctx, instance, epoch)
+	if err != nil {
+		return dom, nil, err
+	}
+	return dom, def.Devices, nil
+}
+
+// domainNow returns a guest that has not ended, and its live definition.
+func (d *Driver) domainNow(ctx context.Context, instance string, epoch int64) (golibvirt.Domain, *libvirtxml.Domain, error) {
 	dom, g, err := d.find(ctx, instance)
 	switch {
 	case err != nil:
@@ -159,24 +170,21 @@ func (d *Driver) devicesNow(ctx context.Context, instance string, epoch int64) (
 	case g.State == hypervisor.Ended:
 		return dom, nil, hypervisor.ErrState
 	}
-	have, err := d.devicesOf(ctx, dom)
-	return dom, have, noGuest(err)
+	def, err := d.liveDomain(ctx, dom)
+	return dom, def, noGuest(err)
 }
 
-// devicesOf reads what devices a domain has now.
-func (d *Driver) devicesOf(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.DomainDeviceList, error) {
+// liveDomain reads the definition that a domain has now. Its Devices are never nil.
+func (d *Driver) liveDomain(ctx context.Context, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
 	text, err := d.definition(ctx, dom)
 	if err != nil {
 		return nil, err
 	}
-	var def libvirtxml.Domain
+	def := &libvirtxml.Domain{Devices: &libvirtxml.DomainDeviceList{}}
 	if err := def.Unmarshal(text); err != nil {
 		return nil, fmt.Errorf("definition of %s: %w", dom.Name, err)
 	}
-	if def.Devices == nil {
-		return &libvirtxml.DomainDeviceList{}, nil
-	}
-	return def.Devices, nil
+	return def, nil
 }
 
 func (d *Driver) definition(ctx context.Context, dom golibvirt.Domain) (text string, err error) {

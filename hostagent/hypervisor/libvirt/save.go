@@ -76,7 +76,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		return err
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	_, err = io.Copy(to, io.MultiReader(strings.NewReader(definition+"\x00"), conn))
+	_, err = io.Copy(to, io.MultiReader(strings.NewReader(withCPU(definition, d.opt.Host.CPU)+"\x00"), conn))
 	_ = conn.Close()
 	return errors.Join(err, d.migrated(ctx, instance, dom)) // after an error too: until then QEMU cannot be resumed
 }
@@ -151,6 +151,7 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	if err != nil {
 		return fail(err)
 	}
+	spec.Host = d.opt.Host
 	def, later, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
 	if err != nil {
 		return fail(err)
@@ -169,8 +170,27 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	return nil
 }
 
+// The definition does not say which processor a guest with host-passthrough saw. A comment after it does, which releases
+// without the check ignore.
+const cpuComment, endComment = "<!-- host processor: ", " -->"
+
+func withCPU(definition, cpu string) string { return definition + cpuComment + cpu + endComment }
+
+// checkCPU refuses memory that was saved on another processor model. QEMU would load it, and the guest would crash at the
+// first instruction that this processor lacks.
+func checkCPU(saved, cpu string) error {
+	_, was, _ := strings.Cut(saved, cpuComment)
+	if was = strings.TrimSuffix(was, endComment); was != "" && cpu != "" && was != cpu {
+		return fmt.Errorf("the memory was saved on the processor %s, and cannot be used on this host's %s", was, cpu)
+	}
+	return nil
+}
+
 // restored returns the definition of a guest that waits for saved memory, and the devices that the saved guest lacked.
 func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domain, later []hypervisor.Device, err error) {
+	if err := checkCPU(saved, spec.Host.CPU); err != nil {
+		return nil, nil, err
+	}
 	var was libvirtxml.Domain
 	if err := was.Unmarshal(saved); err != nil {
 		return nil, nil, err

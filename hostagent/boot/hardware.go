@@ -1,0 +1,50 @@
+package boot
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
+	agentpb.Hardware_ENABLED:  hypervisor.NestingOn,
+	agentpb.Hardware_DISABLED: hypervisor.NestingOff,
+}
+
+// WithHardware returns spec with the processor and the I/O threads of an assignment. h may be nil.
+func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
+	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
+	return spec
+}
+
+// HardwareKey names the machine that a guest gets on this host. A fast launch may only use a template with the same key,
+// because a restored guest keeps the machine that it was saved with.
+func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Hardware) string {
+	spec := WithHardware(hypervisor.Spec{}, h)
+	if c, ok := hv.(hypervisor.Configured); ok {
+		spec.Host = c.Host()
+	}
+	return fmt.Sprintf("accel=%s cpu=%q cores=%d threads=%d nested=%t iothreads=%d\n",
+		accel, spec.Host.CPU, h.GetCores(), spec.Threads, spec.Nests(), spec.IOThreads)
+}
+
+// HardwareFeatures returns the host features that describe guest hardware. They equal the control plane's
+// model.FeatureHardware and model.FeatureNested.
+func HardwareFeatures(accel hypervisor.Accel) []string { return hardwareFeatures("/sys/module", accel) }
+
+func hardwareFeatures(modules string, accel hypervisor.Accel) []string {
+	nests := accel != hypervisor.KVM // TCG emulates svm
+	for _, module := range []string{"kvm_intel", "kvm_amd"} {
+		b, _ := os.ReadFile(filepath.Join(modules, module, "parameters", "nested")) // at most one of them is loaded
+		value := strings.TrimSpace(string(b))
+		nests = nests || value == "Y" || value == "1" // Intel's parameter is a boolean, AMD's an integer
+	}
+	if nests {
+		return []string{"guest-hardware", "nested-virtualization"}
+	}
+	return []string{"guest-hardware"}
+}

@@ -1,0 +1,38 @@
+package hypervisor
+
+import "strings"
+
+// Nesting says whether a guest sees the processor's virtualization extensions (svm or vmx).
+type Nesting int
+
+// The settings of nested virtualization.
+const (
+	NestingOfHost Nesting = iota // as Host.Nested says
+	NestingOn
+	NestingOff
+)
+
+// Host holds the settings that all guests of a host share.
+type Host struct {
+	Emulator string // absolute path of QEMU; empty: the hypervisor's choice
+	// CPU names the processor that guests see under KVM, vendor first. It is empty under TCG.
+	CPU string
+	// Nested gives nested virtualization to guests that do not specify it.
+	Nested bool
+}
+
+// AMD reports whether the processor describes its topology as AMD's do.
+func (h Host) AMD() bool {
+	return strings.HasPrefix(h.CPU, "AuthenticAMD") || strings.HasPrefix(h.CPU, "HygonGenuine")
+}
+
+// Configured is a hypervisor that has settings for its host.
+type Configured interface {
+	// Host returns the settings. They do not change while the process runs.
+	Host() Host
+}
+
+// Nests reports whether the guest sees the processor's virtualization extensions.
+func (s Spec) Nests() bool {
+	return s.Nesting == NestingOn || s.Nesting == NestingOfHost && s.Host.Nested
+}
