@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/netip"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strconv"
@@ -174,14 +175,11 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 	if base.MemoryMiB, err = hostMemory(); err != nil {
 		return nil, err
 	}
-	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cmp.Or(cfg.Emulator, "qemu-system-x86_64"), accel.Mode(cfg.Accel))
-	if err != nil {
-		return nil, fmt.Errorf("acceleration: %w", err)
+	var host hypervisor.Host
+	if base.Accel, host, err = guestHost(ctx, cfg, log); err != nil {
+		return nil, err
 	}
-	log.Info("acceleration measured", "accel", result.Accel, "reason", result.Reason)
-	if base.Accel = hypervisor.Accel(result.Accel); base.Accel == hypervisor.KVM {
-		base.CPU = hostCPU() // which its guests see as it is
-	}
+	base.CPU = host.CPU
 	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
 		return nil, err
 	}
@@ -192,7 +190,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
 		return nil, fmt.Errorf("ceph-pool: %w", err)
 	}
-	driver := newDriver(cfg, log)
+	driver := openDriver(cfg, log, host)
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
@@ -216,9 +214,44 @@ func openImages(cfg *config) (*imagestore.Store, error) {
 	return imagestore.OpenShared(cfg.StorageDir, id)
 }
 
-// newDriver connects to libvirt when it is first needed.
+// guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
+func guestHost(ctx context.Context, cfg *config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
+	host := hypervisor.Host{Nested: cfg.Nested}
+	if cfg.Emulator != "" {
+		path, err := exec.LookPath(cfg.Emulator)
+		if err == nil {
+			host.Emulator, err = filepath.Abs(path) // libvirtd has another PATH and working directory
+		}
+		if err != nil {
+			return "", host, fmt.Errorf("emulator: %w; give the path of a QEMU program, or leave the setting out", err)
+		}
+	}
+	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, accel.Mode(cfg.Accel))
+	if err != nil {
+		return "", host, fmt.Errorf("acceleration: %w", err)
+	}
+	level := slog.LevelInfo
+	switch emulated := result.Accel == accel.TCG && cfg.Accel != string(accel.TCG); {
+	case emulated && result.Degraded:
+		level = slog.LevelError
+	case emulated || result.Degraded:
+		level = slog.LevelWarn
+	}
+	log.Log(ctx, level, "acceleration measured", "accel", result.Accel, "reason", result.Reason)
+	if result.Accel == accel.KVM {
+		host.CPU = hostCPU() // guests see it unchanged
+	}
+	return hypervisor.Accel(result.Accel), host, doctor.RecordNested(cfg.DataDir, cfg.Nested)
+}
+
+// newDriver returns a driver for commands that start no guests.
 func newDriver(cfg *config, log *slog.Logger) *libvirt.Driver {
-	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log}
+	return openDriver(cfg, log, hypervisor.Host{})
+}
+
+// openDriver connects to libvirt when it is first needed.
+func openDriver(cfg *config, log *slog.Logger, host hypervisor.Host) *libvirt.Driver {
+	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host}
 	if cfg.LibvirtURI != "" {
 		opt.Sockets = []string{cfg.LibvirtURI}
 	}

@@ -63,6 +63,7 @@ type config struct {
 	LibvirtURI  string  `koanf:"libvirt-socket"`
 	Accel       string  `koanf:"accel"`
 	Emulator    string  `koanf:"emulator"`
+	Nested      bool    `koanf:"nested-virtualization"`
 	PublicPool  string  `koanf:"public-pool"`
 	PoolOnLAN   bool    `koanf:"public-pool-on-lan"`
 	TypesFile   string  `koanf:"instance-types"`
@@ -199,6 +200,7 @@ func apiFlags(c *cobra.Command) {
 	logFlags(c)
 	metricFlags(c)
 	poolFlag(c)
+	nestedFlag(c)
 }
 
 const (
@@ -219,6 +221,16 @@ func poolFlag(c *cobra.Command) {
 	}
 }
 
+// nestedFlag is a host's setting. Servers have it too, because they pass it to the hosts that join.
+func nestedFlag(c *cobra.Command) {
+	if f := c.Flags(); f.Lookup(nestedSetting) == nil {
+		f.Bool(nestedSetting, false, "let guests run virtual machines unless their CpuOptions disable it; "+
+			"installations that are older than this setting default to true")
+	}
+}
+
+const nestedSetting = "nested-virtualization"
+
 func metricFlags(c *cobra.Command) {
 	if f := c.Flags(); f.Lookup("guest-metrics") == nil {
 		f.Bool("guest-metrics", true, "measure what guests use, for CloudWatch; servers and hosts both need it")
@@ -238,6 +250,7 @@ func hostFlags(c *cobra.Command) {
 	logFlags(c)
 	metricFlags(c)
 	poolFlag(c)
+	nestedFlag(c)
 	f.String("host-name", "", "what this host is called; no two hosts have one name (default: the machine's)")
 	f.String("host-zone", "", "zone of this host (default: the first)")
 	f.String("hypervisor", "libvirt", "libvirt, or sim to simulate hosts and guests")
@@ -305,6 +318,11 @@ func loadConfig(cmd *cobra.Command) (*config, error) {
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", settled, err)
 	}
+	if !k.Exists(nestedSetting) { // the installation is older than the setting, and all its guests had nested virtualization
+		if err := k.Set(nestedSetting, true); err != nil {
+			return nil, err
+		}
+	}
 	if err := k.Unmarshal("", new(config)); err != nil {
 		return nil, fmt.Errorf("%s: %w", settled, err)
 	}
@@ -317,7 +335,7 @@ func (c *config) keepDefaults() error {
 	if exists(c.raftDir()) || exists(c.settingsFile()) {
 		return nil
 	}
-	b, err := json.Marshal(map[string]string{"public-pool": defaultPool})
+	b, err := json.Marshal(map[string]any{"public-pool": defaultPool, nestedSetting: false})
 	if err != nil {
 		return err
 	}

@@ -33,12 +33,18 @@ func (h *host) acceleration(ctx context.Context, cfg Config) Check {
 	switch {
 	case err != nil:
 		c.Status, c.Detail, c.Fix = Fail, err.Error(), "start with --accel auto, or repair KVM"
+	case r.Degraded && r.Accel == accel.KVM:
+		c.Status, c.Detail, c.Fix = Warn, r.Reason, "check the load of this host; if KVM stays slow, start with --accel tcg"
+	case r.Degraded:
+		c.Status, c.Detail = Fail, r.Reason
+		c.Fix = "modprobe kvm_intel or kvm_amd, check the firmware's settings, and restart Mica; or accept emulation with --accel tcg"
 	case r.Accel == accel.KVM:
 		c.Status, c.Detail = Pass, r.Reason
 	default:
 		c.Status, c.Detail = Warn, r.Reason+"; guests run correctly, about ten times slower"
 		c.Fix = "use a machine with hardware virtualization, switch it on in the firmware, or (in a virtual machine) nested virtualization in its host; then modprobe kvm_intel or kvm_amd"
 	}
+	c.Detail += nestedNote(cfg)
 	return c
 }
 
@@ -103,7 +109,7 @@ var (
 )
 
 func (h *host) qemu(ctx context.Context, cfg Config) Check {
-	return h.program(ctx, Check{Name: "qemu", Fix: "apt-get install qemu-system-x86"}, wantQEMU, cfg.QEMU, "--version")
+	return h.program(ctx, Check{Name: "qemu", Fix: "apt-get install qemu-system-x86"}, wantQEMU, accel.Program(cfg.QEMU), "--version")
 }
 
 func (h *host) qemuImg(ctx context.Context, _ Config) Check {

@@ -7,6 +7,7 @@ package accel
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/atomicfile"
 )
@@ -30,9 +33,17 @@ const (
 	TCG  Mode = "tcg"
 )
 
-// Limit is how long the probe may take under KVM. Hardware needs tens of
-// milliseconds, and starting QEMU is most of the rest.
+// Limit is how much CPU time the probe may use under KVM. Hardware needs tens of milliseconds, and starting QEMU is most of
+// the rest. A busy host or a cold disk cache adds to the wall time, but hardly to the CPU time.
 const Limit = 3 * time.Second
+
+// patience is the wall time that each try of the probe may take. The first try warms the cache for the second.
+var patience = []time.Duration{Limit, 5 * Limit}
+
+// usualQEMU is the program's name on most distributions. Red Hat's have it outside of PATH, as rhelQEMU.
+const usualQEMU = "qemu-system-x86_64"
+
+var rhelQEMU = "/usr/libexec/qemu-kvm" // another in tests
 
 var device = "/dev/kvm" // another in tests
 
@@ -41,6 +52,10 @@ type Result struct {
 	Accel    Mode          `json:"accel"`       // KVM or TCG
 	Duration time.Duration `json:"duration_ns"` // how long the probe took; 0 when none ran
 	Reason   string        `json:"reason"`      // a sentence for the operator
+	// Degraded is set by Cached if KVM passed the probe on this host before, and did not now.
+	Degraded bool `json:"-"`
+
+	probe error // why the last try failed; nil if it passed or if none was needed
 }
 
 var (
@@ -48,11 +63,20 @@ var (
 	ErrTooSlow = errors.New("too slow")
 	// ErrUnusable says that KVM was demanded and does not run guests at all.
 	ErrUnusable = errors.New("KVM is not usable")
+	// errCPUTime is the ErrTooSlow that load on the host does not explain.
+	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, Limit)
 )
 
-// Measure decides how guests run. qemu is the program, such as qemu-system-x86_64.
-// Auto falls back to TCG; KVM is obeyed even when it is slow, and is ErrUnusable when
-// it does not work at all.
+// Program returns the QEMU to run. qemu is the operator's choice; if it is empty or the usual name, QEMU is looked for.
+func Program(qemu string) string {
+	if qemu = cmp.Or(qemu, usualQEMU); qemu == usualQEMU && lookPath(qemu) == "" && lookPath(rhelQEMU) != "" {
+		return rhelQEMU
+	}
+	return qemu
+}
+
+// Measure decides how guests run. qemu is as for Program. Auto falls back to TCG if all tries of the probe fail.
+// KVM is obeyed even when it is slow, and is ErrUnusable when it does not work at all.
 func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	switch mode {
 	case TCG:
@@ -61,9 +85,14 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	default:
 		return Result{}, fmt.Errorf("acceleration %q: auto, kvm or tcg", string(mode))
 	}
-	took, err := time.Duration(0), openable(device)
+	var took time.Duration
+	err := openable(device)
 	if err == nil {
-		took, err = Probe(ctx, qemu, KVM, Limit)
+		for _, limit := range patience {
+			if took, err = Probe(ctx, Program(qemu), KVM, limit); err == nil {
+				break
+			}
+		}
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -71,11 +100,13 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	case err == nil:
 		return Result{Accel: KVM, Duration: took, Reason: fmt.Sprintf("KVM ran the probe in %v", took.Round(time.Millisecond))}, nil
 	case mode == KVM && errors.Is(err, ErrTooSlow):
-		return Result{Accel: KVM, Duration: took, Reason: fmt.Sprintf("KVM was asked for, but it is slow (%v); TCG may be faster", err)}, nil
+		reason := fmt.Sprintf("KVM was asked for, but it is slow (%v); TCG may be faster", err)
+		return Result{Accel: KVM, Duration: took, Reason: reason, probe: err}, nil
 	case mode == KVM:
 		return Result{}, fmt.Errorf("%w: %w", ErrUnusable, err)
 	}
-	return Result{Accel: TCG, Duration: took, Reason: fmt.Sprintf("TCG is used because KVM does not run guests at speed: %v", err)}, nil
+	reason := fmt.Sprintf("TCG is used because KVM does not run guests at speed: %v", err)
+	return Result{Accel: TCG, Duration: took, Reason: reason, probe: err}, nil
 }
 
 func openable(path string) error {
@@ -92,7 +123,7 @@ func openable(path string) error {
 }
 
 // Probe boots the probe under KVM or TCG and returns how long QEMU took for it, start
-// and end included. ErrTooSlow says that it was stopped at the limit.
+// and end included. ErrTooSlow says that it was stopped after limit, or under KVM after Limit of CPU time.
 func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (time.Duration, error) {
 	disk, err := os.CreateTemp("", "mica-probe-*.img")
 	if err != nil {
@@ -113,7 +144,14 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	cmd.Stderr = &stderr
 	cmd.WaitDelay = time.Second
 	begin := time.Now()
-	err = cmd.Run()
+	if err := cmd.Start(); err != nil {
+		return 0, cmp.Or(context.Cause(ctx), err)
+	}
+	if mode == KVM { // the kernel kills QEMU at this limit; if it cannot be set, the wall time still bounds the probe
+		seconds := uint64(Limit / time.Second)
+		_ = unix.Prlimit(cmd.Process.Pid, unix.RLIMIT_CPU, &unix.Rlimit{Cur: seconds, Max: seconds}, nil)
+	}
+	err = cmd.Wait()
 	took := time.Since(begin)
 	exit, exited := errors.AsType[*exec.ExitError](err)
 	switch {
@@ -121,6 +159,8 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 		return took, context.Cause(ctx)
 	case exited && exit.ExitCode() == exitStatus:
 		return took, nil
+	case exited && mode == KVM && exit.UserTime()+exit.SystemTime() >= Limit*9/10: // the kernel's two counts differ slightly
+		return took, errCPUTime
 	case probing.Err() != nil:
 		return took, fmt.Errorf("%w: the probe was stopped after %v", ErrTooSlow, limit)
 	case err == nil:
@@ -131,16 +171,20 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 
 // cache is a result that took long to find, and what it holds for.
 type cache struct {
-	Boot   string // the kernel's boot id
+	// Boot is the kernel's boot id. Releases that remembered a single slow try use another key, so their entries do not match.
+	Boot   string `json:"boot_id"`
 	Device string // /dev/kvm as it was
 	QEMU   string
 	Mode   Mode
 	Result Result
 }
 
-// Cached is Measure with a memory in file: what took the probe to its limit is not
-// tried again until the host boots, or QEMU or /dev/kvm changes.
+// Cached is Measure with a memory in file, and beside it.
+//
+// A probe that ran out of CPU time is not repeated until the host boots, or QEMU or /dev/kvm changes. No other failure is
+// remembered. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is Degraded.
 func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
+	qemu = Program(qemu)
 	now := cache{Boot: bootID(), Device: identity(device), QEMU: qemu + " " + identity(lookPath(qemu)), Mode: mode}
 	if b, err := os.ReadFile(file); err == nil {
 		var then cache
@@ -149,18 +193,44 @@ func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
 		}
 	}
 	r, err := Measure(ctx, qemu, mode)
-	if err != nil || r.Duration < Limit {
+	if err != nil || mode == TCG {
 		return r, err
+	}
+	passed := file + ".had-kvm"
+	_, err = os.Stat(passed)
+	switch hadKVM := err == nil; {
+	case r.probe == nil && !hadKVM:
+		return r, remember(passed, nil)
+	case r.probe != nil && hadKVM:
+		return degraded(r), nil
+	case !errors.Is(r.probe, errCPUTime):
+		return r, nil
 	}
 	now.Result = r
 	b, err := json.Marshal(now)
 	if err != nil {
 		return r, err
 	}
-	if err := atomicfile.Write(file, b, 0o600); !errors.Is(err, os.ErrNotExist) {
-		return r, err
+	return r, remember(file, b)
+}
+
+// degraded turns a failed probe into the result for a host that had KVM.
+func degraded(r Result) Result {
+	r.Degraded = true
+	if errors.Is(r.probe, ErrTooSlow) {
+		r.Accel, r.Reason = KVM, fmt.Sprintf("KVM is used because it worked on this host before, but the probe failed (%v)", r.probe)
+	} else {
+		r.Reason = fmt.Sprintf("KVM worked on this host before, but now guests are emulated by TCG, which does not isolate them: %v", r.probe)
 	}
-	return r, nil // before the first start there is no folder to remember in
+	return r
+}
+
+// remember writes a file, unless its folder is missing: doctor may run before the first start.
+func remember(file string, content []byte) error {
+	if err := atomicfile.Write(file, content, 0o600); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
 }
 
 func bootID() string {
