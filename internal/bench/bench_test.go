@@ -115,6 +115,20 @@ func TestHandArgs(t *testing.T) {
 	}
 }
 
+// TestHandArgsKeepQueues: the baseline's tap has the queues and the vhost setting of libvirt's tap.
+func TestHandArgsKeepQueues(t *testing.T) {
+	for netdev, want := range map[string]string{
+		`{"type":"tap","fd":"38","id":"hostnet0"}`:                                     "",
+		`{"type":"tap","fds":"38:39","id":"hostnet0"}`:                                 ",queues=2",
+		`{"type":"tap","fds":"3:4:5","vhost":true,"vhostfds":"6:7:8","id":"hostnet0"}`: ",queues=3,vhost=on",
+	} {
+		got := handArgs([]string{"qemu", "-netdev", netdev}, "/b/raw.qcow2", "mbtap", "/b")
+		if want = "tap,id=hostnet0,ifname=mbtap,script=no,downscript=no" + want; !slices.Contains(got, want) {
+			t.Errorf("%s: no %s in %q", netdev, want, got)
+		}
+	}
+}
+
 // TestOneBenchAtATime: a second would take the first one's guests for leftovers.
 func TestOneBenchAtATime(t *testing.T) {
 	was := lockFile

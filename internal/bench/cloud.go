@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -28,6 +29,7 @@ type cloud struct {
 	dir, bin, address string
 	process           *harness.Process
 	sim               []string // flags of simulated hosts; nil: guests are real
+	settings          []string // further flags of mica up
 	signer            auth.Signer
 }
 
@@ -47,8 +49,12 @@ func lock() (unlock func(), err error) {
 	return func() { f.Close() }, nil
 }
 
-// withCloud runs fn with a cloud, and removes all of it.
-func withCloud(ctx context.Context, fn func(*cloud) error) error {
+// withCloud runs fn with a cloud, and removes all of it. settings are further flags of mica up.
+func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) error {
+	mode, err := acceleration()
+	if err != nil {
+		return err
+	}
 	unlock, err := lock()
 	if err != nil {
 		return err
@@ -59,6 +65,7 @@ func withCloud(ctx context.Context, fn func(*cloud) error) error {
 			return err
 		}
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer}
+		c.settings = append([]string{"--accel", string(mode)}, settings...)
 		if err := harness.Build(ctx, c.bin); err != nil {
 			return err
 		}
@@ -92,7 +99,7 @@ func (c *cloud) up() (err error) {
 	}
 	args := append([]string{"up", "--region", c.signer.Region, "--zones", "a", "--listen", "", "--listen-http", c.address,
 		"--root-access-key", c.signer.AccessKey, "--root-secret-key", c.signer.Secret, "--throttle=false", "--public-pool", "100.126.255.0/24"}, c.flags()...)
-	if c.process, err = harness.Start(exec.Command(c.bin, append(args, c.sim...)...), c.dir+"/mica.log"); err != nil {
+	if c.process, err = harness.Start(exec.Command(c.bin, slices.Concat(args, c.sim, c.settings)...), c.dir+"/mica.log"); err != nil {
 		return err
 	}
 	return c.process.Ready(c.address, time.Minute)
@@ -141,9 +148,10 @@ func (c *cloud) call(ctx context.Context, out any, action string, params ...stri
 
 // instance is what the benches read of one.
 type instance struct {
-	ID     string `xml:"instanceId"`
-	State  string `xml:"instanceState>name"`
-	Public string `xml:"ipAddress"`
+	ID      string `xml:"instanceId"`
+	State   string `xml:"instanceState>name"`
+	Public  string `xml:"ipAddress"`
+	Private string `xml:"privateIpAddress"`
 }
 
 // run launches an instance.

@@ -26,6 +26,12 @@ func guestImage(ctx context.Context, name string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
+// buildGuestLoad builds the program that generates load in guests. It is static, because the tiny guest has no C library.
+func buildGuestLoad(ctx context.Context, path string) error {
+	return command(ctx, "env", "CGO_ENABLED=0", "go", "build", "-ldflags=-s", "-o", path,
+		"github.com/micacloud/mica/internal/bench/guestload")
+}
+
 func (c *cloud) importGuest(ctx context.Context, name string) (string, error) {
 	path, err := guestImage(ctx, name)
 	if err != nil {
@@ -104,11 +110,15 @@ func (c *cloud) virsh(ctx context.Context, pattern string, n int) (took time.Dur
 	if err := os.WriteFile(file, []byte(x), 0o644); err != nil {
 		return 0, err
 	}
+	addTap := []string{"tuntap", "add", tap, "mode", "tap", "vnet_hdr"}
+	if strings.Contains(pattern, "<driver queues=") {
+		addTap = append(addTap, "multi_queue")
+	}
 	c.clearVirsh(ctx, name, tap) // what a bench that was killed left
 	defer c.clearVirsh(ctx, name, tap)
 	if err := errors.Join(
 		command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", backing, disk, "1G"),
-		command(ctx, "ip", "tuntap", "add", tap, "mode", "tap", "vnet_hdr"),
+		command(ctx, "ip", addTap...),
 	); err != nil {
 		return 0, err
 	}

@@ -15,6 +15,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 )
 
 // result is one comparison, as printed.
@@ -26,6 +28,8 @@ type result struct {
 	Bar      float64 `json:"bar"`
 	Better   string  `json:"better"` // lower or higher
 	OK       bool    `json:"ok"`
+	// Accel is how guests run on this machine, "kvm" or "tcg". Only the benches that -quick leaves out have it.
+	Accel accel.Mode `json:"accel,omitempty"`
 }
 
 // bench is one comparison: ours and baseline in the same unit.
@@ -71,6 +75,8 @@ var benches = []bench{
 	{"volume of a snapshot of 100 GB until a guest reads it / of 1 GB (s)", 1.2, "lower", true, fromSnapshot},
 	{"storage: a guest's 4 KiB random I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("random")},
 	{"storage: a guest's 1 MiB sequential I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("sequential")},
+	{"4 vCPUs: guest-to-guest TCP / tuned QEMU's (MiB/s)", 0.95, "higher", true, quadTCP},
+	{"4 vCPUs: a guest's parallel 4 KiB random I/O / tuned QEMU's (IOPS)", 0.95, "higher", true, quadDisk},
 	{"storage: 20 snapshots with 1% changed, stored / changes compressed (B)", 1.3, "lower", true, snapshotSize},
 	{"storage: a snapshot with 1% changed / reading the changed blocks (s)", 2, "lower", true, snapshotTime},
 	{"storage: heap during snapshots of 1 TiB / of 100 GiB (B)", 1.5, "lower", true, snapshotMemory},
@@ -126,6 +132,11 @@ func run(ctx context.Context, only string, quick bool, write func([]byte) (int, 
 			continue
 		}
 		r := b.judge(ours, baseline)
+		if b.guests {
+			if r.Accel, err = acceleration(); err != nil {
+				return err
+			}
+		}
 		if !r.OK {
 			fmt.Fprintf(os.Stderr, "  missed: %.3g, the bar is %.3g, %s is better\n", r.Ratio, r.Bar, r.Better)
 		}

@@ -65,9 +65,13 @@ func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
 	if err := os.WriteFile(types, []byte("types:\n  - name: bench.small\n    vcpus: 1\n    memory_mib: 256\n"), 0o644); err != nil {
 		return nil, err
 	}
+	mode, err := acceleration()
+	if err != nil {
+		return nil, err
+	}
 	n := os.Getpid()
 	s := lab.Spec{
-		Name: "b" + strconv.FormatInt(int64(n), 36), Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: "tcg",
+		Name: "b" + strconv.FormatInt(int64(n), 36), Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: string(mode),
 		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2)),
 		Flags: []string{"--root-access-key", labSigner.AccessKey, "--root-secret-key", labSigner.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}

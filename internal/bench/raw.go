@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -85,11 +86,25 @@ func handArgs(from []string, disk, tap, dir string) []string {
 			out = append(out, value)
 		}
 	}
+	netdev := "tap,id=hostnet0,ifname=" + tap + ",script=no,downscript=no"
+	if queues := tapQueues(from); queues > 1 {
+		netdev += ",queues=" + strconv.Itoa(queues)
+	}
+	if strings.Contains(strings.Join(from, " "), `"vhost":true`) {
+		netdev += ",vhost=on"
+	}
 	return append(out,
-		"-netdev", "tap,id=hostnet0,ifname="+tap+",script=no,downscript=no",
+		"-netdev", netdev,
 		"-chardev", "file,id=charserial0,path="+filepath.Join(dir, "raw-console.log"),
 		"-chardev", "null,id=charchannel0",
 		"-qmp", "unix:"+filepath.Join(dir, "qmp.sock")+",server=on,wait=off")
+}
+
+var tapDescriptors = regexp.MustCompile(`"fds":"[0-9:]+"`)
+
+// tapQueues returns the number of queues of the tap in QEMU's arguments. libvirt passes a descriptor for each.
+func tapQueues(args []string) int {
+	return max(1, strings.Count(tapDescriptors.FindString(strings.Join(args, " ")), ":"))
 }
 
 var overlayPath = regexp.MustCompile(`[^":,=]*/volumes/vol-[0-9a-f]+\.qcow2`)
@@ -114,7 +129,11 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, us
 	}
 	defer func() { err = errors.Join(err, k.Cleanup(context.WithoutCancel(ctx))) }()
 	tap := plan.TapName(rawPrefix, rawENI)
-	if err := layNetwork(ctx, k, mac, tap); err != nil {
+	createTap := k.CreateTap
+	if tapQueues(*args) > 1 {
+		createTap = k.CreateMultiqueueTap
+	}
+	if err := errors.Join(layNetwork(ctx, k, mac), createTap(ctx, tap)); err != nil {
 		return 0, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -162,7 +181,7 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, us
 	return time.Since(began), nil
 }
 
-func layNetwork(ctx context.Context, k *kernel.Kernel, mac, tap string) error {
+func layNetwork(ctx context.Context, k *kernel.Kernel, mac string) error {
 	hw, err := net.ParseMAC(mac)
 	if err != nil {
 		return err
@@ -184,7 +203,7 @@ func layNetwork(ctx context.Context, k *kernel.Kernel, mac, tap string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(k.Apply(ctx, desired), k.CreateTap(ctx, tap))
+	return k.Apply(ctx, desired)
 }
 
 // serveGuest answers DHCP, DNS and metadata as Mica's agent does: a service that is

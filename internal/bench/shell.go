@@ -10,7 +10,7 @@ import (
 )
 
 // shellData has the tiny guest run what comes to port 2323, and keep what comes to port 2324 as a program.
-const shellData = "#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\nnc -ll -p 2324 -e /bin/sh -c 'cat > /bin/diskload; chmod +x /bin/diskload' &\n"
+const shellData = "#!/bin/sh\nnc -ll -p 2323 -e /bin/sh &\nnc -ll -p 2324 -e /bin/sh -c 'cat > /bin/guestload; chmod +x /bin/guestload' &\n"
 
 // shellGuest launches a tiny guest with that user data.
 func (c *cloud) shellGuest(ctx context.Context, params ...string) (snapshotGuest, error) {
@@ -23,9 +23,15 @@ func (c *cloud) shellGuest(ctx context.Context, params ...string) (snapshotGuest
 		i, err = c.await(ctx, i.ID, "running")
 	}
 	if err == nil {
-		err = c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "tcp", "FromPort", "2323", "ToPort", "2324", "CidrIp", "0.0.0.0/0")
+		err = c.openShellPorts(ctx)
 	}
 	return snapshotGuest{c, i}, err
+}
+
+// openShellPorts opens the ports of shellData in the default security group.
+func (c *cloud) openShellPorts(ctx context.Context) error {
+	return c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default",
+		"IpProtocol", "tcp", "FromPort", "2323", "ToPort", "2324", "CidrIp", "0.0.0.0/0")
 }
 
 func shell(ctx context.Context, address, command string) (string, error) {

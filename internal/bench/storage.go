@@ -25,8 +25,8 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 			}
 			args, err := qemuArgs(prefix + "-" + g.ID)
 			limits, unknown := diskLimits(ctx, prefix+"-"+g.ID)
-			path := filepath.Join(c.dir, "diskload")
-			if err := errors.Join(err, unknown, command(ctx, "go", "build", "-ldflags=-s", "-o", path, "github.com/micacloud/mica/internal/bench/diskload")); err != nil {
+			path := filepath.Join(c.dir, "guestload")
+			if err := errors.Join(err, unknown, buildGuestLoad(ctx, path)); err != nil {
 				return err
 			}
 			program, err := os.ReadFile(path)
@@ -35,7 +35,7 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 			}
 			side := func(address, pattern string) func() (time.Duration, error) {
 				return func() (time.Duration, error) {
-					out, err := shell(ctx, address, "diskload /dev/vda "+pattern)
+					out, err := shell(ctx, address, "guestload "+pattern+" /dev/vda")
 					if err != nil {
 						return 0, err
 					}
