@@ -29,8 +29,10 @@ func (h *host) balancer(t *testing.T) {
 // awaitBalancer waits until the load balancer serves the guest's page, which contains the instance ID.
 func (h *host) awaitBalancer(t *testing.T) {
 	t.Helper()
+	client := h.client()
+	client.Timeout = attemptLimit
 	wait(t, "the guest's page through the load balancer", func() bool {
-		response, err := h.client().Get("http://" + h.Balancer)
+		response, err := client.Get("http://" + h.Balancer)
 		if err != nil {
 			return false
 		}

@@ -63,7 +63,9 @@ func (h *host) awaitGuest(t *testing.T) {
 	t.Helper()
 	wait(t, "the guest's shell", func() bool {
 		h.Public = h.awaitState(t, "running").Public
-		_, err := h.tryGuest(t.Context(), "true")
+		ctx, cancel := context.WithTimeout(t.Context(), attemptLimit)
+		defer cancel()
+		_, err := h.tryGuest(ctx, "true")
 		return err == nil
 	})
 }

@@ -118,9 +118,9 @@ func (h *host) afterStep(t *testing.T) {
 	if !t.Failed() {
 		return
 	}
-	t.Logf("the host's console:\n%s", harness.Tail(h.path(consoleLog), 2000))
+	t.Logf("the host's console:\n%s", harness.Tail(h.path(consoleLog), 1000))
 	if h.ssh != nil {
-		logs, err := h.try("journalctl -b -n 40 -o short-monotonic -u mica -u libvirtd\n" +
+		logs, err := h.try("journalctl -b -n 25 -o short-monotonic -u mica; journalctl -b -n 10 -o short-monotonic -u libvirtd\n" +
 			"tail -n 20 /var/lib/mica/instances/*/console.log 2> /dev/null || true")
 		t.Logf("the journal and the guest's console (error: %v):\n%s", err, logs)
 	}

@@ -94,7 +94,10 @@ func (m *machine) start(t *testing.T) {
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())
 	m.PID = cmd.Process.Pid
-	go func() { _ = cmd.Wait() }() // running reports the end, also of a machine that an earlier run started
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	// A new process has no command line for a moment. awaitBoot reports a QEMU that ended.
+	testkit.Wait(t, patience, "QEMU to start", func() bool { return m.running() || len(ended) > 0 })
 }
 
 func (m *machine) arguments(t *testing.T) []string {
@@ -114,6 +117,7 @@ func (m *machine) arguments(t *testing.T) []string {
 		"systemd.set_credential_binary=ssh.authorized_keys.root:" + base64.StdEncoding.EncodeToString(ssh.MarshalAuthorizedKey(public)),
 		// These only save time.
 		"no_timer_check mitigations=off tsc=reliable cryptomgr.notests rodata=off init_on_alloc=0 fsck.mode=skip",
+		"systemd.mask=user@0.service",
 	}
 	image := strings.TrimSuffix(m.Image, ".qcow2")
 	return append(cpu,

@@ -133,8 +133,8 @@ func (h *host) replaceService(t *testing.T, marker string, replace func()) {
 	}
 	expect(t, "the processes that serve the guest", survivors(), before)
 	expect(t, "the instance", h.instance(t).State, "running")
-	h.expectLoading(t, marker)
 	h.awaitBalancer(t)
+	h.expectLoading(t, marker)
 }
 
 // purge follows "Remove Mica from a host" in docs/operations.md, while the load balancer still exists.

@@ -86,14 +86,17 @@ func (m *machine) run(t *testing.T, format string, args ...any) string {
 	return out
 }
 
+// attemptLimit bounds one attempt to reach something that may not be up yet. The next attempt finds it sooner than TCP
+// would, whose retry interval grows to a minute.
+const attemptLimit = 10 * time.Second
+
 // dial opens a TCP connection from inside the machine.
 func (m *machine) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	client, err := m.connect()
 	if err != nil {
 		return nil, err
 	}
-	// A guest that is still booting does not answer. A new attempt finds it sooner than TCP's growing retry interval.
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	return client.DialContext(ctx, network, address)
 }

@@ -110,13 +110,12 @@ func (h *host) detachDuringSnapshot(t *testing.T) {
 // loading attaches a volume that keeps loading from its snapshot during all later steps.
 func (h *host) loading(t *testing.T) {
 	h.Loading = h.createVolume(t, "/dev/sdj", "SnapshotId", h.LargeSnapshot)
-	h.slowLoading(t)
 	h.awaitDisk(t, h.Loading)
 	h.expectLoading(t, "loading")
 }
 
 // slowLoading waits until QEMU has begun to load the volume, and limits that to 1 MiB/s. At that rate the load takes days
-// and little processor time. The limit lasts until the guest stops.
+// and little processor time. The limit ends with QEMU's job, which a new agent or a new boot starts again.
 func (h *host) slowLoading(t *testing.T) {
 	t.Helper()
 	h.awaitVolume(t, h.Loading, "attached")
@@ -127,8 +126,10 @@ func (h *host) slowLoading(t *testing.T) {
 }
 
 // expectLoading checks that the guest can read a marker from the volume, and that the volume is still loading.
+// It then renews the limit that keeps the volume loading.
 func (h *host) expectLoading(t *testing.T, marker string) {
 	t.Helper()
 	expect(t, "a block that is not loaded yet", h.read(t, h.Loading, markerBlock(marker)), marker)
 	expect(t, "the loading volume", h.initialization(t, h.Loading), "initializing")
+	h.slowLoading(t)
 }
