@@ -1,11 +1,12 @@
 #!/bin/bash
 # Takes back all that demo.sh made on this host: guests, networks, processes, state. The cache of images stays
-# (~/.cache/mica), and so do installed packages.
+# (~/.cache/mica), and so do installed packages, which it lists.
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo-down: needs root" >&2; exit 1; fi
 if ! [ -e "$state" ] && ! [ -e "$run" ]; then
     "$root/deploy/host-down.sh"
+    report_packages
     exit 0
 fi
 if running "$state/mica.pid"; then
@@ -25,3 +26,4 @@ rm -rf --one-file-system "$state" "$run"
 rm -f "$state.key"
 rm -f "/var/log/libvirt/qemu/$prefix"-i-*.log # libvirt keeps them for guests that are gone
 "$root/deploy/host-down.sh"
+report_packages

@@ -1,6 +1,6 @@
 #!/bin/bash
-# From a fresh Debian 12 machine (with Go, git and make) to a Debian guest that its user data has configured, reached by
-# SSH and the AWS CLI. Running it again shows what is there and does what is missing. demo-down.sh takes it all back.
+# From a fresh Debian 12 or 13 machine (with Go, git and make) to a Debian guest that its user data has configured, reached by
+# SSH and the AWS CLI. Running it again shows what is there and does what is missing. demo-down.sh undoes it.
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo: needs root: it starts virtual machines and networks" >&2; exit 1; fi
@@ -25,11 +25,11 @@ fail() { echo "demo: $*" >&2; exit 1; }
 trap 'if [ $? -ne 0 ] && [ -e "$state/mica.log" ]; then echo "demo: failed in: ${current:-the end}. The log: $state/mica.log; its last lines:" >&2; tail -n 15 "$state/mica.log" >&2; fi' EXIT
 
 step "installing missing packages"
-deploy/install-packages.sh
+record_packages deploy/install-packages.sh run demo
 step "preparing the host"
 deploy/host-up.sh
-step "building mica"
-make -s build
+step "building mica (several minutes the first time)"
+make -s build BUILD_FLAGS=-v 2>&1 | build_progress >&2
 
 listen=(--region "$region" --zones a --listen "$https" --listen-http "$http" ${pool:+--public-pool "$pool"})
 install -d -m 711 "$state" "$state/data"
@@ -99,17 +99,15 @@ fi
 
 console() { aws ec2 get-console-output --instance-id "$id" --latest --query Output --output text; }
 step "waiting for the end of cloud-init (a minute or two without KVM)"
-deadline=$((SECONDS + ${MICA_DEMO_WAIT:-600}))
-until console | grep -aE 'Cloud-init v\. .* finished|cloud-init.* finished at' > /dev/null; do # not -q: the writer's end would break the pipe
-    if [ "$SECONDS" -gt "$deadline" ]; then console | tail -n 30 >&2; fail "cloud-init has not finished; more with: bin/mica explain instance $id ${dirs[*]}"; fi
-    sleep 1
-done
+wait_for_cloud_init console >&2 ||
+    fail "cloud-init has not finished, and the console has stopped changing; see: bin/mica explain instance $id ${dirs[*]}"
 step "reaching it by SSH"
 address=$(aws ec2 describe-instances --instance-ids "$id" --query 'Reservations[0].Instances[0].PublicIpAddress' --output text)
 ssh_options=(-i "$key" -o StrictHostKeyChecking=no -o "UserKnownHostsFile=$state/known_hosts" -o LogLevel=ERROR -o ConnectTimeout=10)
 ssh "${ssh_options[@]}" "debian@$address" 'echo "$(hostname) says: $(cat /etc/motd)"' < /dev/null >&2
 finished
 
+link=$("$mica" console-login "${dirs[@]}")
 echo "--- the last lines of the console of $id"
 console | tail -n 12 | cut -c1-150
 cat <<TEXT
@@ -122,5 +120,10 @@ cat <<TEXT
   export AWS_CONFIG_FILE=$AWS_CONFIG_FILE AWS_SHARED_CREDENTIALS_FILE=$AWS_SHARED_CREDENTIALS_FILE AWS_PROFILE=mica
   aws --endpoint-url https://$https ec2 describe-instances --output table     # an AWS CLI from 2.13 on needs no --endpoint-url
 
-  make demo-down        # leaves the host as it was
+  make demo-down        # removes the guest, its network and its data, and lists the packages that stay
+
+--- The web console. The link works once, within five minutes, and your browser will warn about Mica's own certificate.
+    For another link: $mica console-login ${dirs[*]}
+
+  $link
 TEXT
