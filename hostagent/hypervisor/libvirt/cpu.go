@@ -10,6 +10,10 @@ func cpu(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.CPU = &libvirtxml.DomainCPU{Mode: "maximum"}
 	if spec.Accel == hypervisor.KVM {
 		d.CPU = &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none", Migratable: "on"}
+	} else {
+		// Without svm, QEMU's extended CPUID leaves end at 0x80000001. glibc 2.36 then finds no cache sizes, and its memcpy
+		// corrupts memory. This is the level that the processor has with svm, so it changes nothing for other guests.
+		addQEMUArgs(d, "-global", "max-x86_64-cpu.min-xlevel=0x8000000a")
 	}
 	feature := func(policy, name string) {
 		d.CPU.Features = append(d.CPU.Features, libvirtxml.DomainCPUFeature{Policy: policy, Name: name})

@@ -63,3 +63,13 @@ func virtType(a hypervisor.Accel) string {
 
 // DomainName is libvirt's name of an instance's guest; QEMU has it on its command line.
 func DomainName(prefix, instance string) string { return prefix + "-" + instance }
+
+// addQEMUArgs appends arguments that libvirt has no element for to QEMU's command line.
+func addQEMUArgs(d *libvirtxml.Domain, args ...string) {
+	if d.QEMUCommandline == nil {
+		d.QEMUCommandline = &libvirtxml.DomainQEMUCommandline{}
+	}
+	for _, arg := range args {
+		d.QEMUCommandline.Args = append(d.QEMUCommandline.Args, libvirtxml.DomainQEMUCommandlineArg{Value: arg})
+	}
+}

@@ -35,7 +35,11 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	uefi := plain
 	uefi.UEFI = &hypervisor.UEFI{Code: "/usr/share/OVMF/OVMF_CODE_4M.secboot.fd", Variables: "/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.vars", SMM: true}
 	uefi.UEFI.TPM = "/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.tpm"
-	return map[string]hypervisor.Spec{"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi}
+	tuned := full
+	tuned.VNC, tuned.VCPUs, tuned.Threads, tuned.IOThreads, tuned.MaxNICs = false, 8, 2, 2, 0
+	tuned.NICs = []hypervisor.NIC{{Tap: "tap6789abcdef0", MAC: "02:11:22:33:44:55", Queues: 8}}
+	tuned.Host = hypervisor.Host{Emulator: "/usr/bin/qemu-system-x86_64", CPU: "AuthenticAMD 25-1-1", Nested: true}
+	return map[string]hypervisor.Spec{"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi, "kvm-amd-threads-queues": tuned}
 }
 
 // TestEveryDeviceOnAPort names a kind of device that would take a spare PCIe port, which is meant for an

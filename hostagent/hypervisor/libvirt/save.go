@@ -218,7 +218,7 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 	if def, err = inherit(prefix, &was, spec); err != nil {
 		return nil, nil, err
 	}
-	def.QEMUCommandline = &libvirtxml.DomainQEMUCommandline{Args: []libvirtxml.DomainQEMUCommandlineArg{{Value: "-incoming"}, {Value: "defer"}}}
+	addQEMUArgs(def, "-incoming", "defer")
 	return def, later, nil
 }
 

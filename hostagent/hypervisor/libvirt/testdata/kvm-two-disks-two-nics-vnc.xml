@@ -25,7 +25,10 @@
     <acpi></acpi>
     <apic></apic>
   </features>
-  <cpu mode="host-passthrough" check="none" migratable="on"></cpu>
+  <cpu mode="host-passthrough" check="none" migratable="on">
+    <feature policy="disable" name="svm"></feature>
+    <feature policy="disable" name="vmx"></feature>
+  </cpu>
   <clock offset="utc">
     <timer name="rtc" tickpolicy="catchup"></timer>
     <timer name="pit" tickpolicy="delay"></timer>

@@ -25,7 +25,10 @@
     <acpi></acpi>
     <apic></apic>
   </features>
-  <cpu mode="maximum"></cpu>
+  <cpu mode="maximum">
+    <feature policy="disable" name="svm"></feature>
+    <feature policy="disable" name="vmx"></feature>
+  </cpu>
   <clock offset="utc">
     <timer name="rtc" tickpolicy="catchup"></timer>
     <timer name="pit" tickpolicy="delay"></timer>
@@ -76,4 +79,8 @@
     </rng>
     <panic model="isa"></panic>
   </devices>
+  <commandline xmlns="http://libvirt.org/schemas/domain/qemu/1.0">
+    <arg value="-global"></arg>
+    <arg value="max-x86_64-cpu.min-xlevel=0x8000000a"></arg>
+  </commandline>
 </domain>

@@ -27,7 +27,10 @@
     <apic></apic>
     <smm state="on"></smm>
   </features>
-  <cpu mode="maximum"></cpu>
+  <cpu mode="maximum">
+    <feature policy="disable" name="svm"></feature>
+    <feature policy="disable" name="vmx"></feature>
+  </cpu>
   <clock offset="utc">
     <timer name="rtc" tickpolicy="catchup"></timer>
     <timer name="pit" tickpolicy="delay"></timer>
@@ -81,4 +84,8 @@
     </rng>
     <panic model="isa"></panic>
   </devices>
+  <commandline xmlns="http://libvirt.org/schemas/domain/qemu/1.0">
+    <arg value="-global"></arg>
+    <arg value="max-x86_64-cpu.min-xlevel=0x8000000a"></arg>
+  </commandline>
 </domain>

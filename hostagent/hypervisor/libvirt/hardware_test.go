@@ -1,0 +1,200 @@
+package libvirt
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+const amd, intel = "AuthenticAMD 25-1-1", "GenuineIntel 6-85-7"
+
+func mustXML(t *testing.T, spec hypervisor.Spec) string {
+	t.Helper()
+	text, err := DomainXML("mica", spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return text
+}
+
+func TestCPUFeatures(t *testing.T) {
+	const hidden = "disable svm, disable vmx"
+	type host = hypervisor.Host
+	type spec = hypervisor.Spec
+	for _, c := range []struct {
+		reason string
+		spec   spec
+		want   string
+	}{
+		{"nested virtualization is hidden by default", spec{}, hidden},
+		{"the operator enables it", spec{Host: host{Nested: true}}, ""},
+		{"the launch enables it", spec{Nesting: hypervisor.NestingOn}, ""},
+		{"the launch overrides the operator", spec{Nesting: hypervisor.NestingOff, Host: host{Nested: true}}, hidden},
+		{"threads on AMD", spec{Accel: hypervisor.KVM, Threads: 2, Host: host{CPU: amd, Nested: true}}, "require topoext"},
+		{"no threads on AMD", spec{Accel: hypervisor.KVM, Threads: 1, Host: host{CPU: amd, Nested: true}}, ""},
+		{"Intel has no topoext", spec{Accel: hypervisor.KVM, Threads: 2, Host: host{CPU: intel, Nested: true}}, ""},
+		{"TCG has no topoext", spec{Accel: hypervisor.TCG, Threads: 2, Host: host{CPU: amd, Nested: true}}, ""},
+	} {
+		var d libvirtxml.Domain
+		cpu(&d, c.spec)
+		var got []string
+		for _, f := range d.CPU.Features {
+			got = append(got, f.Policy+" "+f.Name)
+		}
+		if strings.Join(got, ", ") != c.want {
+			t.Errorf("%s: got %q, want %q", c.reason, got, c.want)
+		}
+	}
+}
+
+func TestAGuestKeepsItsHardwareOnAnotherHost(t *testing.T) {
+	old := goldenSpecs()["tcg"]
+	old.Host.Nested = true
+	modern := goldenSpecs()["tcg"]
+	modern.Threads, modern.IOThreads = 2, 1
+	for _, c := range []struct {
+		name     string
+		from, to hypervisor.Spec
+	}{{"a guest of an earlier release", old, modern}, {"a new guest", modern, old}} {
+		got, err := rehome("mica", mustXML(t, c.from), c.to)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, part := range []string{"<topology", "<iothreads>", `iothread="1"`, `name="svm"`} {
+			if before := strings.Contains(mustXML(t, c.from), part); strings.Contains(got, part) != before {
+				t.Errorf("%s: %s was there: %t, and now the definition is\n%s", c.name, part, before, got)
+			}
+		}
+	}
+	modern.NICs[0].Queues = 2
+	if _, err := rehome("mica", mustXML(t, old), modern); err == nil || !strings.Contains(err.Error(), "queues") {
+		t.Errorf("a guest with one queue on a multiqueue tap: %v", err)
+	}
+}
+
+func TestMemoryOfAnotherProcessorIsRefused(t *testing.T) {
+	spec := goldenSpecs()["kvm-two-disks-two-nics-vnc"]
+	spec.Disks = spec.Disks[:1]
+	spec.Host.CPU = amd
+	definition := mustXML(t, spec)
+	for name, saved := range map[string]string{"the same processor": withCPU(definition, amd), "an earlier release": definition} {
+		if _, _, err := restored("mica", saved, spec); err != nil {
+			t.Errorf("saved by %s: %v", name, err)
+		}
+	}
+	if _, _, err := restored("mica", withCPU(definition, intel), spec); err == nil || !strings.Contains(err.Error(), intel) {
+		t.Errorf("saved on another processor: %v", err)
+	}
+}
+
+func TestTheOperatorsEmulatorIsUsed(t *testing.T) {
+	testkit.NeedProgram(t, "qemu-system-x86_64")
+	qemu, err := exec.LookPath("qemu-system-x86_64")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &Driver{opt: Options{Host: hypervisor.Host{Emulator: qemu}}} // not connected: libvirt only knows its default
+	if all, err := d.Machines(t.Context(), hypervisor.TCG); err != nil || !slices.Contains(all, "pc-q35-7.2") {
+		t.Errorf("machine types: %v, %v", all, err)
+	}
+	missing := filepath.Join(t.TempDir(), "no-qemu")
+	r := newRig(t, Options{Host: hypervisor.Host{Emulator: missing}})
+	if err := r.Start(t.Context(), r.spec(1)); err == nil || !strings.Contains(err.Error(), missing) {
+		t.Errorf("a start with an emulator that does not exist: %v", err)
+	}
+}
+
+// One boot covers the new hardware: what the guest sees, hot plugging, a forced detach from an I/O thread, and hibernation.
+func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
+	r := newRig(t, Options{})
+	ctx, ns := t.Context(), "mt-hv-"+r.instance[len(r.instance)-7:]
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	sh(t, "ip", "netns", "add", ns)
+	t.Cleanup(func() { sh(t, "ip", "netns", "del", ns) }) // with its taps
+	taps := 0
+	newNIC := func(n int) hypervisor.NIC {
+		taps++
+		nic := hypervisor.NIC{Tap: fmt.Sprintf("mtmq%s%d", ns[len(ns)-7:], taps), MAC: fmt.Sprintf("02:00:00:00:00:%02x", n), Queues: 2}
+		sh(t, "ip", "tuntap", "add", nic.Tap, "mode", "tap", "vnet_hdr", "multi_queue")
+		t.Cleanup(func() { _ = exec.Command("ip", "link", "del", nic.Tap).Run() }) // if it was not moved
+		return nic
+	}
+	s := r.spec(1)
+	s.VCPUs, s.Threads, s.IOThreads, s.MaxDisks, s.MaxNICs, s.NICs = 2, 2, 2, 3, 2, []hypervisor.NIC{newNIC(1)}
+	resume := func(address string) {
+		t.Helper()
+		sh(t, "ip", "link", "set", s.NICs[0].Tap, "netns", ns)
+		sh(t, "ip", "-n", ns, "addr", "add", address+"/24", "dev", s.NICs[0].Tap)
+		sh(t, "ip", "-n", ns, "link", "set", s.NICs[0].Tap, "up")
+		must(r.Signal(ctx, s.Instance, s.Epoch, hypervisor.Resume))
+	}
+	asked := 0
+	says := func(command, want string) {
+		t.Helper()
+		asked++
+		testkit.Wait(t, time.Minute, command+" to print "+want, func() bool {
+			r.shell(t, s, fmt.Sprintf("echo %d=$(%s)", asked, command))
+			return strings.Contains(r.log(t), fmt.Sprintf("\n%d=%s\r", asked, want))
+		})
+	}
+	reaches := func(own, peer string) {
+		t.Helper()
+		r.shell(t, s, "ip addr add "+own+"/24 dev eth0; ip link set eth0 up")
+		says("ping -c1 -W2 "+peer+" >/dev/null; echo $?", "0")
+	}
+	must(r.Start(ctx, s))
+	resume("192.0.2.1")
+	r.ready(t, s)
+	// The tiny guest starts only one of its processors, so it shows neither the topology nor all queues.
+	cmdline, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", r.pid(t)))
+	must(err)
+	if !regexp.MustCompile(`2,sockets=1,.*cores=1,threads=2`).Match(cmdline) {
+		t.Errorf("the topology is missing in %q", cmdline)
+	}
+	const multiqueue = "cut -c23 /sys/class/net/%s/device/features" // VIRTIO_NET_F_MQ is bit 22
+	says("grep -c -w -e svm -e vmx /proc/cpuinfo", "0")
+	says(fmt.Sprintf(multiqueue, "eth0"), "1")
+	reaches("192.0.2.2", "192.0.2.1")
+
+	second := newNIC(2)
+	must(r.Plug(ctx, s.Instance, 1, second, hypervisor.Up))
+	says(fmt.Sprintf(multiqueue, "eth1"), "1")
+	newDisk := r.newDisk()
+	disk := newDisk(t)
+	must(r.Plug(ctx, s.Instance, 1, disk, hypervisor.Up))
+	says("echo kept >/dev/vdb; sync; head -c4 /dev/vdb", "kept")
+	if about, err := r.Describe(ctx, s.Instance); err != nil || !strings.Contains(about.Definition, "iothread='2'") {
+		t.Errorf("the plugged disk is not on the idle I/O thread: %v\n%s", err, about.Definition)
+	}
+
+	var memory bytes.Buffer
+	must(r.Save(ctx, s.Instance, 1, &memory))
+	r.remove(t)
+	must(os.Truncate(s.ConsoleLog, 0))
+	s.Epoch, s.NICs, s.Disks = 2, []hypervisor.NIC{newNIC(1), newNIC(2)}, append(s.Disks, disk)
+	must(r.Restore(ctx, s, &memory))
+	resume("198.51.100.1")
+	reaches("198.51.100.2", "198.51.100.1")
+	says("head -c4 /dev/vdb", "kept")
+
+	must(r.Plug(ctx, s.Instance, 2, disk, hypervisor.Down))
+	sh(t, "qemu-io", "-f", "qcow2", "-c", "write 0 64k", disk.Path) // fails while QEMU has the file
+	says("dd if=/dev/vdb of=/dev/null count=1 2>/dev/null; echo $?", "1")
+}
