@@ -1,0 +1,47 @@
+package main
+
+import (
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func TestNestedVirtualizationOfAnInstallation(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		files map[string]string
+		args  []string
+		want  bool
+	}{
+		{"new", nil, nil, false},
+		{"new, enabled by the operator", nil, []string{"--nested-virtualization"}, true},
+		{"older than the settings file", map[string]string{"raft/wal": ""}, nil, true},
+		{"older than the setting", map[string]string{"settings.json": `{"public-pool":"10.9.0.0/16"}`}, nil, true},
+		{"older, disabled by the operator", map[string]string{"raft/wal": ""}, []string{"--nested-virtualization=false"}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := t.TempDir()
+			for name, text := range c.files {
+				path := filepath.Join(dir, name)
+				if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			for start := range 2 {
+				cfg, err := load(t, append([]string{"--data-dir", dir, "--accel", "tcg", "--emulator", "sh"}, c.args...)...)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if err := errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700), os.MkdirAll(cfg.agentDir(), 0o700)); err != nil {
+					t.Fatal(err)
+				}
+				_, host, err := guestHost(t.Context(), cfg, slog.New(slog.DiscardHandler))
+				if err != nil || host.Nested != c.want || !filepath.IsAbs(host.Emulator) {
+					t.Errorf("start %d: %+v, %v; want nested: %t, and the emulator's absolute path", start+1, host, err, c.want)
+				}
+			}
+		})
+	}
+}
