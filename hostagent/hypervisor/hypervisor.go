@@ -109,8 +109,11 @@ type Spec struct {
 	Nesting Nesting
 	// IOThreads is the number of threads that serve the disks, including those plugged later. 0 leaves them to QEMU's main loop.
 	IOThreads int
-	// Host is set by the hypervisor, not by the caller.
+
+	// The rest is set by the hypervisor, not by the caller.
 	Host Host
+	// IdleIOThreads keeps the disks in the main loop. The threads still exist, because a migration cannot change their number.
+	IdleIOThreads bool
 }
 
 // Accel is how guest instructions run.

@@ -16,7 +16,10 @@ import (
 func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.IOThreads = uint(spec.IOThreads)
 	for i, v := range spec.Disks {
-		disk := newDisk(d, v)
+		disk := newDisk(v, freeName(d.Devices.Disks, v.Name))
+		if !spec.IdleIOThreads {
+			disk.Driver.IOThread = nextIOThread(d)
+		}
 		if i == 0 {
 			disk.Boot = &libvirtxml.DomainDeviceBoot{Order: 1}
 		}
@@ -24,13 +27,13 @@ func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// newDisk is a volume as the next virtio disk of d. The format is said all along the backing chain, and
+// newDisk is a volume as a virtio disk. The format is said all along the backing chain, and
 // its end too: nothing is probed.
 //
 // The host's page cache is used (writeback): guests' flushes are still fsyncs, and
 // guests of one image share its pages. A full disk pauses the guest instead of
 // showing it errors, and so does a server that a part of the disk is read from: it comes back.
-func newDisk(d *libvirtxml.Domain, v hypervisor.Disk) libvirtxml.DomainDisk {
+func newDisk(v hypervisor.Disk, name string) libvirtxml.DomainDisk {
 	onWrite, onRead := "enospace", "report"
 	if v.Backing != nil && v.Backing.Socket != "" {
 		onWrite, onRead = "stop", "stop"
@@ -39,11 +42,11 @@ func newDisk(d *libvirtxml.Domain, v hypervisor.Disk) libvirtxml.DomainDisk {
 		Device: "disk",
 		Driver: &libvirtxml.DomainDiskDriver{
 			Name: "qemu", Type: v.Format, Cache: "writeback", Discard: "unmap",
-			ErrorPolicy: onWrite, RErrorPolicy: onRead, IOThread: nextIOThread(d),
+			ErrorPolicy: onWrite, RErrorPolicy: onRead,
 		},
 		Source:       source(v),
 		BackingStore: backing(v.Backing),
-		Target:       &libvirtxml.DomainDiskTarget{Dev: freeName(d.Devices.Disks, v.Name), Bus: "virtio"},
+		Target:       &libvirtxml.DomainDiskTarget{Dev: name, Bus: "virtio"},
 		Serial:       v.Serial,
 		IOTune:       ioTune(v.Shape),
 	}

@@ -72,6 +72,8 @@ type Driver struct {
 	stop context.CancelFunc
 	done chan struct{}
 
+	ioThreadsSince int // the constant, or less in tests
+
 	lanes     lanes
 	groups    groups
 	measuring measuring
@@ -130,6 +132,7 @@ func Open(opt Options) *Driver {
 		words:   map[string]*lastWords{},
 		lanes:   lanes{open: map[*session]bool{}, stuck: map[string]stuck{}},
 	}
+	d.ioThreadsSince = ioThreadsSince
 	d.conn.opt, d.conn.log, d.conn.changed = d.opt, d.opt.Log, make(chan struct{})
 	d.conn.lastErr = errors.New("not connected yet")
 	d.conn.onOpen = d.subscribe
@@ -152,8 +155,8 @@ func (d *Driver) Host() hypervisor.Host { return d.opt.Host }
 
 // Start implements hypervisor.Hypervisor.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
-	spec.Host = d.opt.Host
 	return d.start(ctx, spec, func() (string, error) {
+		spec := d.onThisHost(ctx, spec)
 		spec.VNC = spec.VNC && d.vnc(ctx, spec.Accel)
 		return DomainXML(d.opt.Prefix, spec)
 	})

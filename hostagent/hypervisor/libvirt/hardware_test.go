@@ -72,7 +72,7 @@ func TestAGuestKeepsItsHardwareOnAnotherHost(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, part := range []string{"<topology", "<iothreads>", `iothread="1"`, `name="svm"`} {
+		for _, part := range []string{"<topology", "<iothreads>", `name="svm"`} {
 			if before := strings.Contains(mustXML(t, c.from), part); strings.Contains(got, part) != before {
 				t.Errorf("%s: %s was there: %t, and now the definition is\n%s", c.name, part, before, got)
 			}
@@ -109,6 +109,13 @@ func TestTheOperatorsEmulatorIsUsed(t *testing.T) {
 	if all, err := d.Machines(t.Context(), hypervisor.TCG); err != nil || !slices.Contains(all, "pc-q35-7.2") {
 		t.Errorf("machine types: %v, %v", all, err)
 	}
+	own, err := d.qemuMajor(t.Context())
+	if err != nil || own < 7 {
+		t.Errorf("QEMU's version: %d, %v", own, err)
+	}
+	if usual, err := newRig(t, Options{}).qemuMajor(t.Context()); usual != own {
+		t.Errorf("libvirt reports QEMU %d (%v), and the program %d", usual, err, own)
+	}
 	missing := filepath.Join(t.TempDir(), "no-qemu")
 	r := newRig(t, Options{Host: hypervisor.Host{Emulator: missing}})
 	if err := r.Start(t.Context(), r.spec(1)); err == nil || !strings.Contains(err.Error(), missing) {
@@ -116,9 +123,10 @@ func TestTheOperatorsEmulatorIsUsed(t *testing.T) {
 	}
 }
 
-// One boot covers the new hardware: what the guest sees, hot plugging, a forced detach from an I/O thread, and hibernation.
+// One boot covers the new hardware: what the guest sees, hot plugging, a forced detach, hibernation, and a snapshot.
 func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	r := newRig(t, Options{})
+	r.ioThreadsSince = 0 // every QEMU can use them until a snapshot is taken
 	ctx, ns := t.Context(), "mt-hv-"+r.instance[len(r.instance)-7:]
 	must := func(err error) {
 		t.Helper()
@@ -126,6 +134,11 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the guest's console:\n%s", r.log(t))
+		}
+	})
 	sh(t, "ip", "netns", "add", ns)
 	t.Cleanup(func() { sh(t, "ip", "netns", "del", ns) }) // with its taps
 	taps := 0
@@ -148,10 +161,12 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	asked := 0
 	says := func(command, want string) {
 		t.Helper()
-		asked++
-		testkit.Wait(t, time.Minute, command+" to print "+want, func() bool {
-			r.shell(t, s, fmt.Sprintf("echo %d=$(%s)", asked, command))
-			return strings.Contains(r.log(t), fmt.Sprintf("\n%d=%s\r", asked, want))
+		testkit.Wait(t, 2*time.Minute, command+" to print "+want, func() bool {
+			asked++
+			r.shell(t, s, fmt.Sprintf("echo %d=$(%s).", asked, command))
+			answer := regexp.MustCompile(fmt.Sprintf(`\n%d=(.*)\.\r`, asked))
+			testkit.Wait(t, time.Minute, "the answer to "+command, func() bool { return answer.MatchString(r.log(t)) })
+			return answer.FindStringSubmatch(r.log(t))[1] == want
 		})
 	}
 	reaches := func(own, peer string) {
@@ -179,22 +194,37 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	newDisk := r.newDisk()
 	disk := newDisk(t)
 	must(r.Plug(ctx, s.Instance, 1, disk, hypervisor.Up))
-	says("echo kept >/dev/vdb; sync; head -c4 /dev/vdb", "kept")
+	says("[ -b /dev/vdb ] && echo kept >/dev/vdb; head -c4 /dev/vdb", "kept")
 	if about, err := r.Describe(ctx, s.Instance); err != nil || !strings.Contains(about.Definition, "iothread='2'") {
 		t.Errorf("the plugged disk is not on the idle I/O thread: %v\n%s", err, about.Definition)
 	}
+
+	must(r.Plug(ctx, s.Instance, 1, disk, hypervisor.Down))
+	sh(t, "qemu-io", "-f", "qcow2", "-c", "write 0 64k", disk.Path) // fails while QEMU has the file
+	says("dd if=/dev/vdb of=/dev/null count=1 2>/dev/null; echo $?", "1")
+	must(r.Plug(ctx, s.Instance, 1, disk, hypervisor.Gone))
+	testkit.Wait(t, time.Minute, "the guest to release the disk", func() bool { return r.guest(t).Disks[disk.Serial] == hypervisor.Gone })
 
 	var memory bytes.Buffer
 	must(r.Save(ctx, s.Instance, 1, &memory))
 	r.remove(t)
 	must(os.Truncate(s.ConsoleLog, 0))
-	s.Epoch, s.NICs, s.Disks = 2, []hypervisor.NIC{newNIC(1), newNIC(2)}, append(s.Disks, disk)
+	r.ioThreadsSince = ioThreadsSince
+	s.Epoch, s.NICs = 2, []hypervisor.NIC{newNIC(1), newNIC(2)}
 	must(r.Restore(ctx, s, &memory))
 	resume("198.51.100.1")
 	reaches("198.51.100.2", "198.51.100.1")
-	says("head -c4 /dev/vdb", "kept")
 
-	must(r.Plug(ctx, s.Instance, 2, disk, hypervisor.Down))
-	sh(t, "qemu-io", "-f", "qcow2", "-c", "write 0 64k", disk.Path) // fails while QEMU has the file
-	says("dd if=/dev/vdb of=/dev/null count=1 2>/dev/null; echo $?", "1")
+	// See ioThreadsSince: QEMU must survive that the reader of a snapshot disconnects, from the root and from a plugged disk.
+	disk = newDisk(t)
+	must(r.Plug(ctx, s.Instance, 2, disk, hypervisor.Up))
+	says("[ -b /dev/vdb ] && echo last >/dev/vdb; head -c4 /dev/vdb", "last")
+	says("sync; echo $?", "0")
+	b := &backupBench{rig: r, t: t, spec: s}
+	b.spec.Disks = append(b.spec.Disks, disk)
+	_, views := b.begin("one", b.disk(0, "", ""), b.disk(1, "", ""))
+	b.shows(views[0], "\x00", 63, 1<<30)
+	b.shows(views[1], "last", 0, 1<<30)
+	b.end("one", true)
+	says("head -c4 /dev/vdb", "last")
 }

@@ -12,6 +12,9 @@ import (
 // inherit returns the definition of spec with what a guest that has run under another definition has seen of its machine.
 func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
+	// The guest cannot tell which thread serves a disk, so this host decides that. libvirt insists on the number of threads.
+	spec.IdleIOThreads = spec.IdleIOThreads || spec.IOThreads == 0
+	spec.IOThreads = int(theirs.IOThreads)
 	text, err := DomainXML(prefix, spec)
 	if err != nil {
 		return nil, err
@@ -32,7 +35,6 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		return nil, errors.New("the guest started by another kind of firmware than this host has")
 	}
 	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
-	d.IOThreads = theirs.IOThreads
 	y.Controllers, y.Videos = x.Controllers, x.Videos
 	y.Graphics = nil
 	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
@@ -46,7 +48,6 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 			return nil, fmt.Errorf("the guest has no disk %s", y.Disks[i].Serial)
 		}
 		y.Disks[i].Address, y.Disks[i].Target = x.Disks[at].Address, x.Disks[at].Target
-		y.Disks[i].Driver.IOThread = ioThreadOf(x.Disks[at])
 	}
 	for i := range y.Interfaces {
 		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address)) // libvirt has them in the order in which they came

@@ -1,10 +1,55 @@
 package libvirt
 
 import (
+	"context"
+	"fmt"
+	"os/exec"
 	"slices"
 
+	golibvirt "github.com/digitalocean/go-libvirt"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
+
+// ioThreadsSince is the major version of QEMU from which disks are served by I/O threads. Debian 12's QEMU 7.2 aborts in
+// nbd_blockdev_client_closed when a client disconnects from the NBD export of such a disk, and every snapshot does that.
+const ioThreadsSince = 9
+
+// onThisHost completes a spec with the host's settings and with what its QEMU can do.
+func (d *Driver) onThisHost(ctx context.Context, spec hypervisor.Spec) hypervisor.Spec {
+	spec.Host = d.opt.Host
+	if spec.IOThreads > 0 {
+		major, err := d.qemuMajor(ctx)
+		if err != nil {
+			d.opt.Log.Warn("a guest's disks get no I/O threads: QEMU's version is not known", "instance_id", spec.Instance, "err", err)
+		}
+		spec.IdleIOThreads = major < d.ioThreadsSince
+	}
+	return spec
+}
+
+// qemuMajor returns the major version of the QEMU that a guest would start with now.
+func (d *Driver) qemuMajor(ctx context.Context) (int, error) {
+	if d.opt.Host.Emulator != "" {
+		out, err := exec.CommandContext(ctx, d.opt.Host.Emulator, "--version").Output()
+		if err != nil {
+			return 0, err
+		}
+		var major int
+		_, err = fmt.Sscanf(string(out), "QEMU emulator version %d", &major)
+		return major, err
+	}
+	var version uint64
+	err := d.conn.call(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
+		version, err = l.ConnectGetVersion()
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	return int(version / 1_000_000), nil
+}
 
 // nextIOThread returns the I/O thread of a domain that serves the fewest disks, or nil if the domain has no I/O threads.
 // libvirt numbers them from 1.

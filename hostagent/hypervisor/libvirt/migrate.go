@@ -183,8 +183,7 @@ func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	default:
 		return nil, fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Epoch))
 	}
-	spec.Host = d.opt.Host
-	xml, err := rehome(d.opt.Prefix, offer.Definition, spec)
+	xml, err := rehome(d.opt.Prefix, offer.Definition, d.onThisHost(ctx, spec))
 	if err != nil {
 		return nil, fail(err)
 	}

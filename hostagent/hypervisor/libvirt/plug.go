@@ -127,7 +127,10 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 	case at < 0 && disk.Path == "":
 		return nil, errors.New("the guest does not have it")
 	case at < 0:
-		d := newDisk(def, disk)
+		d := newDisk(disk, freeName(have, disk.Name))
+		if len(have) > 0 && ioThreadOf(have[0]) != nil { // as was decided for this QEMU when it started
+			d.Driver.IOThread = nextIOThread(def)
+		}
 		text, err := d.Marshal()
 		return attach(text), err
 	}

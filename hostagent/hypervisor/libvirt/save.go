@@ -151,7 +151,7 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	if err != nil {
 		return fail(err)
 	}
-	spec.Host = d.opt.Host
+	spec = d.onThisHost(ctx, spec)
 	def, later, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
 	if err != nil {
 		return fail(err)
