@@ -11,9 +11,9 @@ import (
 	"sync"
 )
 
-// Build writes mica to a path. It is static, as it is released.
+// Build writes mica to a path. It is static, as it is released. Leaving out DWARF halves the time to link.
 func Build(ctx context.Context, path string) error {
-	cmd := exec.CommandContext(ctx, "go", "build", "-o", path, "github.com/micacloud/mica/cmd/mica")
+	cmd := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-o", path, "github.com/micacloud/mica/cmd/mica")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("building mica: %w\n%s", err, out)
@@ -21,12 +21,17 @@ func Build(ctx context.Context, path string) error {
 	return nil
 }
 
-// Shared builds it once for a process, into a folder that the caller removes at its end.
-var Shared = sync.OnceValues(func() (string, error) {
-	dir, err := os.MkdirTemp("", "mica-bin-")
-	if err != nil {
+// sharedDir is the folder of the binary that Shared built.
+var sharedDir string
+
+// Shared builds mica once for this process, and returns its path. The process calls RemoveShared before it exits.
+var Shared = sync.OnceValues(func() (path string, err error) {
+	if sharedDir, err = os.MkdirTemp("", "mica-bin-"); err != nil {
 		return "", err
 	}
-	path := filepath.Join(dir, "mica")
+	path = filepath.Join(sharedDir, "mica")
 	return path, Build(context.Background(), path)
 })
+
+// RemoveShared removes the binary that Shared built, if any.
+func RemoveShared() { _ = os.RemoveAll(sharedDir) }

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -36,11 +37,18 @@ func CLIScript(t testing.TB, env []string, endpoint, script string, values ...st
 func pythonWithCLI(t testing.TB) string {
 	t.Helper()
 	NeedProgram(t, "aws")
+	python := findPythonWithCLI()
+	if python == "" {
+		Skip(t, "needs python3 with the AWS CLI's module awscli")
+	}
+	return python
+}
+
+var findPythonWithCLI = sync.OnceValue(func() string {
 	for _, name := range []string{"python3", "/usr/bin/python3"} {
-		if exec.Command(name, "-c", "import awscli.clidriver, jmespath").Run() == nil {
+		if exec.Command(name, "-c", "import awscli, jmespath").Run() == nil {
 			return name
 		}
 	}
-	Skip(t, "needs python3 with the AWS CLI's module awscli")
 	return ""
-}
+})

@@ -8,10 +8,20 @@ import (
 // A Group is a set of long tests that `make test` leaves out and `make test-long GROUP=name` runs.
 type Group string
 
-// The groups. internal/testrun finds a group's tests by looking for these names in the test functions, so a test
-// must name its group in its own body, not in a helper.
+// The groups; internal/testrun describes them. It finds a group's tests by looking for these names in the test
+// functions, so a test must name its group in its own body, not in a helper.
 const (
-	GroupHost Group = "host"
+	GroupClients   Group = "clients"
+	GroupConsole   Group = "console"
+	GroupDebian    Group = "debian"
+	GroupGuests    Group = "guests"
+	GroupHost      Group = "host"
+	GroupLab       Group = "lab"
+	GroupMigration Group = "migration"
+	GroupMutants   Group = "mutants"
+	GroupScaling   Group = "scaling"
+	GroupStorage   Group = "storage"
+	GroupUpgrade   Group = "upgrade"
 )
 
 // InGroup reports whether this run includes the group. A test that runs in both `make test` and a group can use it to
@@ -25,7 +35,7 @@ func InGroup(g Group) bool {
 func Long(t testing.TB, g Group) {
 	t.Helper()
 	if !InGroup(g) {
-		t.Attr("group", string(g))
+		t.Attr(AttrGroup, string(g))
 		t.Skipf("run by make test-long GROUP=%s", g)
 	}
 }

@@ -2,9 +2,6 @@ package testkit
 
 import (
 	"bufio"
-	"errors"
-	"io/fs"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -15,19 +12,21 @@ import (
 
 // Terraform is a folder with a configuration, and Terraform's AWS provider running for it.
 type Terraform struct {
-	dir string
-	env []string
+	program string
+	dir     string
+	env     []string
 }
 
 // NewTerraform starts the provider that is on this machine, once for all commands: each would start
 // it several times, and that is most of what they cost. A test downloads nothing.
 func NewTerraform(t testing.TB, dir string, env []string) *Terraform {
 	t.Helper()
-	NeedProgram(t, "terraform")
-	program := awsProvider()
-	if program == "" {
-		Skip(t, "needs Terraform's AWS provider on this machine, in a mirror of providers (MICA_TERRAFORM_MIRROR)")
+	found, err := exec.Command(RepositoryFile(t, "deploy/install-terraform.sh"), "-n").Output()
+	if err != nil {
+		Skip(t, "needs Terraform or OpenTofu, and the AWS provider: deploy/install-terraform.sh")
 	}
+	terraform, program, _ := strings.Cut(strings.TrimSpace(string(found)), "\n")
+	t.Logf("%s with %s", terraform, program)
 	// Configured again, the provider would not find its way with a bundle; endpoints here are plain HTTP.
 	env = slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, "AWS_CA_BUNDLE=") })
 	provider := exec.Command(program, "-debug")
@@ -57,11 +56,14 @@ func NewTerraform(t testing.TB, dir string, env []string) *Terraform {
 		if !ok {
 			t.Fatal("Terraform's AWS provider ended at once")
 		}
+		if filepath.Base(terraform) == "tofu" { // it resolves hashicorp/aws to its own registry
+			how = strings.ReplaceAll(how, "registry.terraform.io", "registry.opentofu.org")
+		}
 		env = append(env, how, "CHECKPOINT_DISABLE=1", "TF_CLI_CONFIG_FILE=/dev/null")
 	case <-time.After(5 * time.Minute):
 		t.Fatal("Terraform's AWS provider does not start")
 	}
-	tf := &Terraform{dir: dir, env: env}
+	tf := &Terraform{program: terraform, dir: dir, env: env}
 	if out, err := tf.Run("init"); err != nil {
 		t.Fatalf("terraform init: %v\n%s", err, out)
 	}
@@ -73,32 +75,8 @@ func (tf *Terraform) Run(args ...string) (string, error) {
 	if args[0] != "state" {
 		args = append(slices.Clone(args), "-no-color", "-input=false")
 	}
-	cmd := exec.Command("terraform", args...)
+	cmd := exec.Command(tf.program, args...)
 	cmd.Dir, cmd.Env = tf.dir, tf.env
 	out, err := cmd.CombinedOutput()
 	return string(out), err
-}
-
-// awsProvider finds the provider's program where people keep mirrors of providers.
-func awsProvider() (found string) {
-	home, _ := os.UserHomeDir()
-	for _, root := range []string{os.Getenv("MICA_TERRAFORM_MIRROR"), "/opt", "/usr/share/terraform", "/usr/local/share/terraform", "/var/lib", filepath.Join(home, ".terraform.d")} {
-		if root == "" {
-			continue
-		}
-		_ = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-			switch {
-			case err != nil, d.IsDir() && strings.Count(strings.TrimPrefix(path, root), "/") > 8:
-				return fs.SkipDir
-			case !d.IsDir() && strings.HasPrefix(d.Name(), "terraform-provider-aws_v"):
-				found = path
-				return errors.New("found")
-			}
-			return nil
-		})
-		if found != "" {
-			break
-		}
-	}
-	return found
 }

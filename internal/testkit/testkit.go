@@ -1,47 +1,45 @@
-// Package testkit has what tests of all packages share: waiting for a condition
-// without sleeping blindly, and skipping honestly.
+// Package testkit has what tests of all packages share: waiting for a condition, skipping with a reason, the groups of
+// long tests, seeds, and real clients and daemons.
 package testkit
 
 import (
-	_ "embed"
 	"os"
 	"os/exec"
-	"strings"
+	"path/filepath"
+	"strconv"
 	"testing"
 	"time"
 )
 
-// allowed lists, a line each, "test name: reason" of what a machine truly may lack
-// even under MICA_TEST_STRICT=1.
-//
-//go:embed allowed_skips.txt
-var allowed string
+// Keys of the attributes that tests report to internal/testrun.
+const (
+	AttrGroup = "group" // the test was skipped because it belongs to this group
+	AttrShort = "short" // the test was skipped because of -short
+	AttrGuest = "guest" // the test boots real guests, with this acceleration
+)
 
-// Skip skips the test with a reason. Under MICA_TEST_STRICT=1 that is a failure,
-// unless allowed_skips.txt names the test.
+// Skip skips a test that cannot run on this machine. Under MICA_TEST_STRICT=1 the test fails instead.
 func Skip(t testing.TB, reason string) {
 	t.Helper()
-	if os.Getenv("MICA_TEST_STRICT") == "1" && !mayskip(t.Name()) {
+	if os.Getenv("MICA_TEST_STRICT") == "1" {
 		t.Fatalf("skipped under MICA_TEST_STRICT=1: %s", reason)
 	}
 	t.Skip(reason)
 }
 
-func mayskip(name string) bool {
-	for line := range strings.Lines(allowed) {
-		if n, _, ok := strings.Cut(line, ":"); ok && n == name {
-			return true
-		}
-	}
-	return false
-}
-
-// NeedRoot skips the test unless it runs as root (the kernel and guest rings).
-func NeedRoot(t testing.TB) {
+// NotShort skips the test under -short.
+func NotShort(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("short") // asked for by the caller, so never a failure
+		t.Attr(AttrShort, "true")
+		t.Skip("left out by -short")
 	}
+}
+
+// NeedRoot skips the test under -short, and unless it runs as root.
+func NeedRoot(t testing.TB) {
+	t.Helper()
+	NotShort(t)
 	if os.Geteuid() != 0 {
 		Skip(t, "needs root")
 	}
@@ -57,15 +55,52 @@ func NeedProgram(t testing.TB, names ...string) {
 	}
 }
 
-// Wait polls until ok returns true, or fails the test after limit. what completes
-// the sentence "waited in vain for ...".
+// RepositoryFile returns the path of a file of this repository, which it looks for above the test's own folder.
+func RepositoryFile(t testing.TB, name string) string {
+	t.Helper()
+	dir, err := os.Getwd()
+	for ; err == nil; dir = filepath.Dir(dir) {
+		if path := filepath.Join(dir, name); present(path) {
+			return path
+		}
+		if dir == filepath.Dir(dir) {
+			err = os.ErrNotExist
+		}
+	}
+	t.Fatalf("looking for %s: %v", name, err)
+	return ""
+}
+
+// Seed returns the seed for a test's random choices, and logs it. It is MICA_SEED if that is set, otherwise the seed that
+// `make test` derives from the commit, otherwise 1.
+func Seed(t testing.TB) uint64 {
+	t.Helper()
+	seed := uint64(1)
+	for _, name := range []string{"MICA_COMMIT_SEED", "MICA_SEED"} {
+		if text := os.Getenv(name); text != "" {
+			var err error
+			if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+		}
+	}
+	t.Logf("MICA_SEED=%d", seed)
+	return seed
+}
+
+// Wait polls until ok returns true, or fails the test after limit. what completes the sentence "waited in vain for ...".
+// A slow check is repeated less often, so that polling does not take the CPU from whatever the test is waiting for.
 func Wait(t testing.TB, limit time.Duration, what string, ok func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(limit)
-	for pause := time.Millisecond; !ok(); pause = min(2*pause, 100*time.Millisecond) {
+	for pause := time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
+		began := time.Now()
+		if ok() {
+			return
+		}
 		if time.Now().After(deadline) {
 			t.Fatalf("waited %v in vain for %s", limit, what)
 		}
-		time.Sleep(pause)
+		time.Sleep(max(pause, min(2*time.Since(began), 500*time.Millisecond)))
 	}
 }

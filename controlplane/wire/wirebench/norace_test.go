@@ -1,5 +1,0 @@
-//go:build !race
-
-package wirebench
-
-const raceEnabled = false

@@ -1,0 +1,27 @@
+package guestimg
+
+import (
+	"context"
+	"sync"
+	"testing"
+
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+var measured = sync.OnceValues(func() (accel.Result, error) {
+	return accel.Measure(context.Background(), "qemu-system-x86_64", accel.Auto)
+})
+
+// Accel returns the acceleration for a test's guests: "kvm" where KVM works, otherwise "tcg". It also marks the test as
+// one with real guests, which the test runner repeats once if it fails.
+func Accel(t testing.TB) string {
+	t.Helper()
+	testkit.NeedProgram(t, "qemu-system-x86_64")
+	result, err := measured()
+	if err != nil {
+		t.Fatalf("measuring the acceleration: %v", err)
+	}
+	t.Attr(testkit.AttrGuest, string(result.Accel))
+	return string(result.Accel)
+}

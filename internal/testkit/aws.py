@@ -1,0 +1,58 @@
+"""Runs AWS CLI commands without the two seconds that it takes to start the CLI.
+
+The CLI's driver is loaded once. Each connection to the listening socket (descriptor 3)
+gets a fork, which reads one line of JSON {"args", "env", "dir"}, runs the command, and
+answers {"status", "stdout", "stderr"}. The server exits when its standard input closes.
+"""
+import gc
+import json
+import os
+import select
+import signal
+import socket
+import sys
+import tempfile
+
+from awscli.clidriver import create_clidriver
+import botocore.waiter  # after awscli: version 2 brings its own botocore
+
+driver = create_clidriver()
+for service in "ec2", "iam", "sts":  # loads the models; explicit keys keep the session from caching credentials
+    driver.session.create_client(service, "us-east-1", aws_access_key_id="none", aws_secret_access_key="none")
+
+# "aws ec2 wait" polls every 15 seconds. Poll more often, for five minutes.
+wait = botocore.waiter.Waiter.wait
+botocore.waiter.Waiter.wait = lambda self, **kw: wait(self, **kw, WaiterConfig={"Delay": 0.25, "MaxAttempts": 1200})
+
+
+def run(request):
+    os.environ.clear()
+    os.environ.update(pair.split("=", 1) for pair in request["env"])
+    os.chdir(request["dir"])
+    with tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err:
+        os.dup2(out.fileno(), 1)
+        os.dup2(err.fileno(), 2)
+        try:
+            status = driver.main(request["args"])
+        except SystemExit as e:
+            status = e.code
+        sys.stdout.flush()
+        sys.stderr.flush()
+        stdout, stderr = (f.seek(0) or f.read().decode(errors="replace") for f in (out, err))
+    return {"status": status or 0, "stdout": stdout, "stderr": stderr}
+
+
+gc.freeze()
+signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+listener = socket.socket(fileno=3)
+while sys.stdin not in select.select([listener, sys.stdin], [], [])[0]:
+    connection, _ = listener.accept()
+    if not os.fork():
+        try:
+            gc.disable()
+            signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+            signal.alarm(330)  # ends a command that hangs
+            connection.sendall(json.dumps(run(json.loads(connection.makefile().readline()))).encode())
+        finally:
+            os._exit(0)
+    connection.close()

@@ -1,0 +1,153 @@
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+// event is a line of `go test -json`.
+type event struct {
+	Action, Package, Test, Output string
+	Key, Value                    string
+	Elapsed                       float64
+}
+
+// results is what one run of go test reported.
+type results struct {
+	out     io.Writer
+	verbose bool
+
+	order   []testID          // packages, tests and subtests as they started
+	action  map[testID]string // "pass", "fail" or "skip"; empty if it never ended
+	elapsed map[testID]time.Duration
+	output  map[testID][]string // by top-level test or package
+	attrs   map[testID]map[string]string
+	guests  map[testID]bool // top-level tests with real guests
+	crashed map[string]bool // packages whose process died, so that some of their tests did not run
+}
+
+// A failure is a test or package with the first lines that explain why it failed.
+type failure struct {
+	id  testID
+	why []string
+}
+
+func newResults(out io.Writer, verbose bool) *results {
+	return &results{
+		out: out, verbose: verbose, action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{},
+		attrs: map[testID]map[string]string{}, guests: map[testID]bool{}, crashed: map[string]bool{},
+	}
+}
+
+func (r *results) read(events io.Reader) error {
+	for lines := bufio.NewReader(events); ; {
+		line, err := lines.ReadBytes('\n')
+		var e event
+		if json.Unmarshal(line, &e) == nil {
+			r.note(e)
+		} else {
+			_, _ = r.out.Write(line)
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+}
+
+var progressLine = regexp.MustCompile(`^=== (RUN|PAUSE|CONT|NAME|ATTR) |^PASS\n`)
+
+func (r *results) note(e event) {
+	id := testID{strings.TrimPrefix(e.Package, module), e.Test}
+	switch e.Action {
+	case "build-output":
+		fmt.Fprint(r.out, e.Output)
+	case "start", "run":
+		r.order = append(r.order, id)
+	case "attr":
+		if r.attrs[id] == nil {
+			r.attrs[id] = map[string]string{}
+		}
+		r.attrs[id][e.Key] = e.Value
+		r.guests[id.top()] = r.guests[id.top()] || e.Key == testkit.AttrGuest
+	case "output":
+		if strings.HasPrefix(e.Output, "panic: ") || strings.HasPrefix(e.Output, "fatal error: ") {
+			r.crashed[id.pkg] = true
+		}
+		if !progressLine.MatchString(e.Output) {
+			r.output[id.top()] = append(r.output[id.top()], e.Output)
+		}
+	case "pass", "fail", "skip":
+		r.action[id], r.elapsed[id] = e.Action, time.Duration(e.Elapsed*float64(time.Second))
+		if id.name == "" {
+			r.endPackage(id)
+		} else if id == id.top() && (e.Action == "fail" || r.verbose) {
+			fmt.Fprint(r.out, strings.Join(r.output[id], ""))
+		}
+	}
+}
+
+// endPackage prints the package's own output, after that of tests that were still running when it ended.
+func (r *results) endPackage(pkg testID) {
+	for _, id := range r.order {
+		if id.pkg == pkg.pkg && id == id.top() && r.action[id] == "" {
+			r.crashed[pkg.pkg] = true
+			fmt.Fprint(r.out, strings.Join(r.output[id], ""))
+		}
+	}
+	fmt.Fprint(r.out, strings.Join(r.output[pkg], ""))
+}
+
+// failures returns the top-level tests that failed or never ended, and the packages that failed without such a test.
+func (r *results) failures() (all []failure) {
+	explained := map[string]bool{}
+	for _, id := range r.order {
+		if id.name != "" && id == id.top() && (r.action[id] == "fail" || r.action[id] == "") {
+			all, explained[id.pkg] = append(all, failure{id, r.summary(id)}), true
+		}
+	}
+	for _, id := range r.order {
+		if id.name == "" && r.action[id] != "pass" && r.action[id] != "skip" && !explained[id.pkg] {
+			all = append(all, failure{id, r.summary(id)})
+		}
+	}
+	return all
+}
+
+var reasonLine = regexp.MustCompile(`^ *--- FAIL|^ +\w+\.go:\d+: |^panic: |^fatal error: |^WARNING: DATA RACE|\[build failed\]`)
+
+// summary returns the first line of each of a test's last messages.
+func (r *results) summary(id testID) (lines []string) {
+	for _, line := range r.output[id] {
+		if reasonLine.MatchString(line) {
+			lines = append(lines, fmt.Sprintf("%.300s", strings.TrimSpace(line)))
+		}
+	}
+	return lines[max(0, len(lines)-12):]
+}
+
+// unexplainedSkips returns the skipped tests and subtests that no group would run.
+func (r *results) unexplainedSkips(all members, short bool) (skips []failure) {
+	for _, id := range r.order {
+		if id.name == "" || r.action[id] != "skip" || short && r.attrs[id][testkit.AttrShort] != "" {
+			continue
+		}
+		switch g := testkit.Group(r.attrs[id][testkit.AttrGroup]); {
+		case g == "":
+			skips = append(skips, failure{id, append(r.summary(id.top()), "skipped in strict mode; put it into a group with testkit.Long")})
+		case !all[g][id.top()] || !slices.ContainsFunc(groups, func(known group) bool { return known.name == g }):
+			skips = append(skips, failure{id, []string{fmt.Sprintf("group %s would not run it; name the group in the test function itself", g)}})
+		}
+	}
+	return skips
+}
