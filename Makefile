@@ -6,13 +6,14 @@ PACKAGES    ?= ./...
 # Packages tested at once. Guests run under emulation where there is no KVM: more at once only makes each slower.
 TEST_P      ?= 2
 TEST_FLAGS  ?=
+TESTRUN      = $(GO) run ./internal/testrun -p $(TEST_P) -flags "$(TEST_FLAGS)"
 VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 
 export CGO_ENABLED = 0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-short host guests bench soak soak-all mutants demo demo-down generate docs dist clean console-shots
+.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate docs dist clean console-shots
 
 help: ## this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-11s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -23,29 +24,46 @@ build: bin/mica ## the static binary, bin/mica
 bin/mica:
 	$(GO) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
 
-check: ## gofmt, go vet, staticcheck, the import law, the console's types and bundle
+check: node ## gofmt, go vet, staticcheck, the import law, the console's types and bundle
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi
 	$(GO) vet $(PACKAGES)
 	$(GO) run $(STATICCHECK) $(PACKAGES)
 	$(GO) test ./internal/archtest
 	cd controlplane/console && $(GO) run ./generate -check
 
+node:
+	@command -v npm > /dev/null || deploy/install-packages.sh node
+
 host: ## (root) install missing packages, start libvirtd, fix what may be fixed
-	deploy/install-packages.sh
+	deploy/install-packages.sh run demo
 	deploy/host-up.sh
 
-guests: ## (root) build the test guests into ~/.cache/mica
+test-host:
+	deploy/install-packages.sh run demo test
+	deploy/host-up.sh
 	deploy/cached-guest.sh tiny
+
+guests: test-host ## (root) build the test guests into ~/.cache/mica
 	deploy/cached-guest.sh debian
 
-test: host guests build ## (root) all tests, with real guests
-	$(GO) test -count=1 -p $(TEST_P) -timeout 80m $(TEST_FLAGS) $(PACKAGES)
-	@if [ -f e2e/go.mod ]; then cd e2e && $(GO) test -count=1 -p 1 -timeout 60m $(TEST_FLAGS) ./...; fi
+# Installing packages mostly waits for the network and the disk, so the compiler runs meanwhile.
+test-ready:
+	@$(MAKE) --no-print-directory -j2 test-host build
+
+test: test-ready ## (root) all tests but the long ones, with real guests
+	$(TESTRUN) test $(PACKAGES)
+
+test-long: $(if $(GROUP),test-ready) ## (root) groups of long tests: GROUP="lab storage" or GROUP=all; without GROUP, list them
+	$(TESTRUN) long $(GROUP)
+
+test-ci: test-ready
+	$(TESTRUN) $(if $(CI_DEADLINE),-deadline $(CI_DEADLINE)) ci
 
 test-short: ## the tests that need no root and no guests
 	$(GO) test -short $(TEST_FLAGS) $(PACKAGES)
 
-bench: host guests build ## (root) measure against baselines, a JSON line each
+bench: guests build ## (root) measure against baselines, a JSON line each
+	@deploy/install-packages.sh bench >&2
 	@$(GO) run ./internal/bench
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
@@ -54,27 +72,32 @@ MINUTES ?= 60
 # Real guests: RUNS times a host is cut off, and agents are restarted under GUESTS guests.
 RUNS    ?= 100
 GUESTS  ?= 20
-soak: host guests ## (root) all faults: SEEDS clusters or as many as MINUTES allow, RUNS lost hosts, GUESTS guests
+soak soak-all: export MICA_TEST_GROUP = all
+soak-host: guests node
+	deploy/install-packages.sh $(basename $(notdir $(wildcard deploy/packages/long-*.txt)))
+
+soak: soak-host ## (root) all faults: SEEDS clusters or as many as MINUTES allow, RUNS lost hosts, GUESTS guests
 	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(MINUTES) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/nemesis
 	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/clustertest
 	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/consensus
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/iam/policy
-	MICA_LARGEST=1 $(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/apiconformance
+	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/apiconformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/labtest
-	MICA_DEBIAN_BOOTS=1 $(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
-	MICA_SDKS=1 $(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
-	MICA_LOADING=1 $(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
+	$(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
+	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
+	$(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
 	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/e2e
 
 mutants: ## mistakes in the product, one after the other, that the nemesis must find
-	MICA_MUTANTS=1 $(GO) test -count=1 -timeout 0 -run TestMutants -v ./internal/nemesis
+	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutants -v ./internal/nemesis
 
-soak-all: host guests build ## (root) the tests again and again until one fails, with the race detector
-	@n=0; while CGO_ENABLED=1 $(GO) test -race -count=1 -p $(TEST_P) -timeout 120m $(TEST_FLAGS) $(PACKAGES); do n=$$((n+1)); echo "soak: $$n rounds passed"; done
+soak-all: soak-host build ## (root) the tests again and again until one fails, with the race detector
+	@n=0; while CGO_ENABLED=1 $(GO) test -race -count=1 -p $(TEST_P) -timeout 0 $(TEST_FLAGS) $(PACKAGES); do n=$$((n+1)); echo "soak: $$n rounds passed"; done
 
 SHOTS ?= shots
-console-shots: host build ## (root) pictures of the console's pages in SHOTS, to be looked at
-	MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/e2e
+console-shots: test-ready ## (root) pictures of the console's pages in SHOTS, to be looked at
+	deploy/install-packages.sh long-console
+	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/e2e
 
 demo: ## (root) one host, one Debian guest, from nothing
 	deploy/demo.sh

@@ -84,6 +84,24 @@ func TestAFreshMachineMissesEverything(t *testing.T) {
 	}
 }
 
+// The demo installs nothing that only tests use, and a misspelt list is an error.
+func TestPackageLists(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte("#!/bin/sh\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	demo := strings.Fields(run(t, "./install-packages.sh", "-n", "run", "demo"))
+	for name, want := range map[string]bool{"libvirt-daemon": true, "awscli": true, "chromium": false, "ceph-common": false, "strace": false} {
+		if slices.Contains(demo, name) != want {
+			t.Errorf("the demo installs %s: %v, want %v", name, !want, want)
+		}
+	}
+	if out, err := exec.Command("./install-packages.sh", "-n", "run", "tests").CombinedOutput(); err == nil {
+		t.Errorf("a list that does not exist was accepted: %s", out)
+	}
+}
+
 // TestPackage builds the package of a stand-in for the binary and looks inside.
 func TestPackage(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg-deb")
@@ -267,6 +285,7 @@ func TestBuildImage(t *testing.T) {
 
 // A build that is called off must leave no mount, loop device or file.
 func TestBuildImageCleansUp(t *testing.T) {
+	testkit.Long(t, testkit.GroupDebian)
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "mmdebstrap", "sfdisk", "mcopy")
 	dir := t.TempDir()

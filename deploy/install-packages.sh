@@ -1,21 +1,31 @@
 #!/bin/bash
-# Installs what is missing of deploy/packages.txt, asking nothing. Touches the network only when something is missing.
+# Installs the missing packages of lists in deploy/packages, without asking. It uses the network only if something is missing.
 #
-#   deploy/install-packages.sh [-n]      -n: only print what is missing
+#   deploy/install-packages.sh [-n] [LIST...]      -n: only print what is missing. The default lists are run, demo and test.
+#
+# A list has one Debian package on each line. Recommended packages are not installed, so a list names everything that is used.
 set -euo pipefail
-list=$(dirname "$(readlink -f "$0")")/packages.txt
+folder=$(dirname "$(readlink -f "$0")")/packages
+dry=
+if [ "${1:-}" = -n ]; then dry=1; shift; fi
+if [ $# -eq 0 ]; then set -- run demo test; fi
+lists=()
+for name; do
+    if ! [ -f "$folder/$name.txt" ]; then echo "install-packages: there is no list $name.txt in $folder" >&2; exit 2; fi
+    lists+=("$folder/$name.txt")
+done
 
-wanted() { sed -e 's/#.*//' -e 's/[[:space:]]//g' -e '/^$/d' "$list"; }
+wanted() { sed -e 's/#.*//' -e 's/[[:space:]]//g' -e '/^$/d' "${lists[@]}"; }
 
 installed() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' 2>/dev/null | sed -n 's/^installed //p'; }
 
 if ! command -v dpkg-query >/dev/null; then
-    echo "install-packages: this is not a Debian system; install the equivalents of $list by hand" >&2
+    echo "install-packages: this is not a Debian system; install the equivalents of ${lists[*]} by hand" >&2
     exit 1
 fi
 mapfile -t missing < <(comm -23 <(wanted | sort -u) <(installed | sort -u))
 if [ ${#missing[@]} -eq 0 ]; then exit 0; fi
-if [ "${1:-}" = -n ]; then printf '%s\n' "${missing[@]}"; exit 0; fi
+if [ -n "$dry" ]; then printf '%s\n' "${missing[@]}"; exit 0; fi
 if [ "$(id -u)" -ne 0 ]; then
     echo "install-packages: missing: ${missing[*]}; run as root to install them" >&2
     exit 1
