@@ -32,6 +32,7 @@ func TestFileDriver(t *testing.T) {
 }
 
 func TestCephDriver(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
 	config, start := testkit.Ceph(t, "127.0.0.1")
 	start()
 	dir, c := t.TempDir(), Ceph{Pool: "volumes", Prefix: "test", User: "mica", Config: config}

@@ -13,7 +13,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -34,12 +33,12 @@ import (
 
 // TestTheLargestOfEverything makes the largest request of each action that takes a list or a
 // number of things. It is accepted, or refused in EC2's words; and after a restart all servers
-// have what was accepted, as it was. MICA_LARGEST=1 takes the full numbers with three
+// have what was accepted, as it was. The group upgrade takes the full numbers with three
 // servers, too.
 func TestTheLargestOfEverything(t *testing.T) {
 	for servers, most := range map[int]int{1: 1000, 3: 50} {
 		t.Run(fmt.Sprint("servers=", servers), func(t *testing.T) {
-			if os.Getenv("MICA_LARGEST") == "1" {
+			if testkit.InGroup(testkit.GroupUpgrade) {
 				most = 1000
 			}
 			c := newCluster(t, servers)

@@ -133,7 +133,7 @@ func expectThere(t *testing.T, dir string, acked []string) {
 // Killed at any moment, again and again, a server has what it acknowledged.
 func TestKill9KeepsWhatWasAcknowledged(t *testing.T) {
 	dir := t.TempDir()
-	rng := rand.New(rand.NewPCG(1, uint64(time.Now().UnixNano())))
+	rng := rand.New(rand.NewPCG(1, testkit.Seed(t)))
 	rounds := 8
 	if testing.Short() {
 		rounds = 2

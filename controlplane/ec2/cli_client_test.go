@@ -15,9 +15,7 @@ import (
 // testdata/cli.txt says, and looks at the answers. An action that the script does not
 // call with success is a failure: whoever adds an action adds its command.
 func TestEveryActionByCLI(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // the command line takes a moment for each command
-	}
+	testkit.NotShort(t)
 	t.Parallel()
 	c, address := serveCloud(t)
 	c.fleet(6)

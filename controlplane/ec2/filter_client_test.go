@@ -22,17 +22,12 @@ func TestFiltersWithBoto3(t *testing.T) {
 
 // TestFiltersWithAWSCLI goes through the forms that the command line has of its own.
 func TestFiltersWithAWSCLI(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // the command takes seconds to start
-	}
-	testkit.NeedProgram(t, "aws")
+	testkit.NotShort(t)
 	t.Parallel()
 	address := serve(t)
 	run := func(args string) (string, error) {
-		cmd := exec.Command("aws", append([]string{"--endpoint-url", address, "--output", "text", "ec2"}, strings.Fields(args)...)...)
-		cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
-		out, err := cmd.CombinedOutput()
-		return strings.TrimSpace(string(out)), err
+		out, err := aws(t, address, args)
+		return strings.TrimSpace(out), err
 	}
 	vpc, err := run("describe-vpcs --query Vpcs[0].VpcId")
 	if err != nil {

@@ -90,10 +90,7 @@ func TestNetworkWithBoto3(t *testing.T) {
 
 // TestNetworkWithAWSCLI goes through the forms that the command line has of its own.
 func TestNetworkWithAWSCLI(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // the command takes seconds to start
-	}
-	testkit.NeedProgram(t, "aws")
+	testkit.NotShort(t)
 	t.Parallel()
 	address := serve(t)
 	for _, x := range []struct{ args, want string }{
@@ -107,11 +104,9 @@ func TestNetworkWithAWSCLI(t *testing.T) {
 		{"delete-security-group --group-name web --dry-run", "(DryRunOperation)"},
 		{"delete-security-group --group-name web", ""},
 	} {
-		cmd := exec.Command("aws", append([]string{"--endpoint-url", address, "--output", "text", "ec2"}, strings.Fields(x.args)...)...)
-		cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
-		out, err := cmd.CombinedOutput()
+		out, err := aws(t, address, x.args)
 		refused := strings.HasPrefix(x.want, "(") || strings.HasPrefix(x.want, "The ")
-		if refused != (err != nil) || !strings.Contains(string(out), x.want) {
+		if refused != (err != nil) || !strings.Contains(out, x.want) {
 			t.Errorf("aws ec2 %s: %v\n%s", x.args, err, out)
 		}
 	}

@@ -47,6 +47,7 @@ func leftovers(t *testing.T, c *cloud) {
 
 // TestFog launches, tags, waits for and terminates an instance with fog-aws.
 func TestFog(t *testing.T) {
+	testkit.Long(t, testkit.GroupClients)
 	testkit.NeedProgram(t, "ruby")
 	if exec.Command("ruby", "-e", "require 'fog/aws'").Run() != nil {
 		testkit.Skip(t, "needs fog-aws (ruby-fog-aws)")
@@ -61,6 +62,7 @@ func TestFog(t *testing.T) {
 
 // TestLibcloud does the same with Apache Libcloud.
 func TestLibcloud(t *testing.T) {
+	testkit.Long(t, testkit.GroupClients)
 	const python = "/usr/bin/python3"
 	if exec.Command(python, "-c", "import libcloud").Run() != nil {
 		testkit.Skip(t, "needs Libcloud (python3-libcloud)")
@@ -75,6 +77,7 @@ func TestLibcloud(t *testing.T) {
 
 // TestPacker builds an image with the amazon-ebs builder.
 func TestPacker(t *testing.T) {
+	testkit.Long(t, testkit.GroupClients)
 	testkit.NeedProgram(t, "packer")
 	c, address := serveCloud(t)
 	c.keepsSnapshots()

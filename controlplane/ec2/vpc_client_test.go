@@ -23,18 +23,13 @@ func TestVPCWithBoto3(t *testing.T) {
 
 // aws runs the command line's ec2 commands.
 func aws(t *testing.T, endpoint, args string) (string, error) {
-	testkit.NeedProgram(t, "aws")
-	cmd := exec.Command("aws", append([]string{"--endpoint-url", endpoint, "--output", "text", "ec2"}, strings.Fields(args)...)...)
-	cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
-	out, err := cmd.CombinedOutput()
-	return string(out), err
+	env := append(clientEnv(t), "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
+	return testkit.AWS(t, env, append([]string{"--endpoint-url", endpoint, "--output", "text", "ec2"}, strings.Fields(args)...)...)
 }
 
 // TestVPCWithAWSCLI goes through what docs/networking.md shows of VPCs, word by word.
 func TestVPCWithAWSCLI(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // the command takes seconds to start
-	}
+	testkit.NotShort(t)
 	t.Parallel()
 	_, endpoint := serveCloud(t)
 	got := map[string]string{}

@@ -109,7 +109,7 @@ func TestVariablesStay(t *testing.T) {
 func TestVariablesOfTheImage(t *testing.T) {
 	builds := firmware.Host{}.Builds(false)
 	if !slices.ContainsFunc(builds, func(b firmware.Build) bool { return b.Secure }) {
-		t.Skip("no UEFI firmware with Secure Boot and without keys is installed here")
+		testkit.Skip(t, "needs UEFI firmware with Secure Boot and without keys (ovmf)")
 	}
 	dir := t.TempDir()
 	images, err := imagestore.Open(dir)

@@ -173,11 +173,25 @@ func TestSupportOffNamesChangeRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer held.Close()
-	began := time.Now()
-	stop() // the guest's open connection does not hold it up
-	if took := time.Since(began); took > 3*time.Second {
-		t.Errorf("stopping took %v", took)
+	// The guest keeps its connection busy, so it never times out. Stopping must not wait for it.
+	busy, stopped := &dns.Conn{Conn: held}, make(chan struct{})
+	ask := func() {
+		if busy.WriteMsg(q) == nil {
+			_, _ = busy.ReadMsg()
+		}
 	}
+	_ = held.SetDeadline(time.Now().Add(2 * time.Minute))
+	ask()
+	go func() { stop(); close(stopped) }()
+	testkit.Wait(t, time.Minute, "the resolver to stop", func() bool {
+		ask()
+		select {
+		case <-stopped:
+			return true
+		default:
+			return false
+		}
+	})
 	stop = w.serve(t, v, up.addr)
 	w.wait(t, w.guest)
 	v.set(off)

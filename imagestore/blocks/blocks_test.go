@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 func run(t *testing.T, name string, args ...string) string {
@@ -30,7 +31,7 @@ func run(t *testing.T, name string, args ...string) string {
 func needs(t *testing.T) {
 	t.Helper()
 	if _, err := exec.LookPath("qemu-nbd"); err != nil {
-		t.Skip(err)
+		testkit.Skip(t, err.Error())
 	}
 }
 

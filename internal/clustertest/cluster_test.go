@@ -28,9 +28,7 @@ import (
 
 func TestMain(m *testing.M) {
 	code := m.Run()
-	if bin, err := harness.Shared(); err == nil {
-		os.RemoveAll(filepath.Dir(bin))
-	}
+	harness.RemoveShared()
 	os.Exit(code)
 }
 

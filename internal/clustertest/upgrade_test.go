@@ -17,7 +17,7 @@ import (
 
 // releases are the commits of programs that this one must get on with: the last one of each
 // schema of the store.
-var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98"}
+var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b"}
 
 // released returns the program of a release, built once into the cache of test guests.
 func released(t *testing.T, commit string) string {
@@ -54,7 +54,8 @@ func released(t *testing.T, commit string) string {
 	}
 	err = errors.Join(os.MkdirAll(cache, 0o755), run(strings.TrimSpace(string(top)), "git archive "+commit+` | tar -x -C "$TO"`))
 	if err == nil {
-		err = run(source, `go build -trimpath -ldflags "-X main.version=`+commit+`" -o "$BIN.$$" ./cmd/mica && mv "$BIN.$$" "$BIN"`)
+		// No -trimpath: with it, no dependency would be found in the build cache.
+		err = run(source, `go build -ldflags "-w -X main.version=`+commit+`" -o "$BIN.$$" ./cmd/mica && mv "$BIN.$$" "$BIN"`)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +69,12 @@ func released(t *testing.T, commit string) string {
 // until the operator says that the upgrade is finished; then it says why it cannot.
 func TestUpgrade(t *testing.T) {
 	for _, commit := range releases {
-		t.Run(commit, func(t *testing.T) { upgradeFrom(t, released(t, commit)) })
+		t.Run(commit, func(t *testing.T) {
+			if commit != releases[len(releases)-1] {
+				testkit.Long(t, testkit.GroupUpgrade)
+			}
+			upgradeFrom(t, released(t, commit))
+		})
 	}
 }
 

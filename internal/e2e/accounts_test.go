@@ -162,6 +162,7 @@ func TestSharedImages(t *testing.T) {
 // private address on one host do not hear of each other; each is who its own
 // neighbours meet there.
 func TestSameAddressInTwoAccounts(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	first := real(t, "acc")
 	second := first.NewAccount("second")
 	ami := first.ImportTiny()

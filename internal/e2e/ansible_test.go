@@ -14,9 +14,8 @@ import (
 // TestAnsible makes a VPC with all that belongs to it, a key pair, and an instance with a role. Run again,
 // the play changes nothing.
 func TestAnsible(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // each module takes seconds of a processor
-	}
+	testkit.Long(t, testkit.GroupClients)
+	testkit.NotShort(t)
 	testkit.NeedProgram(t, "ansible-playbook")
 	m := Start(t, Options{Sim: true})
 	ami, home := m.ImportTiny(), t.TempDir()

@@ -7,10 +7,13 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // TestConsoleEdits: what the launch form shows for boto3 launches the same. Details are changed in place, and who comes second gets a message.
 func TestConsoleEdits(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
 	m.ImportTiny()
 	m.MustAWS(nil, "ec2", "create-key-pair", "--key-name", "me")

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,12 +15,11 @@ import (
 	"github.com/micacloud/mica/internal/testkit"
 )
 
-// TestConsoleShots takes pictures of the console's pages, to be looked at, and measures its first view: `make console-shots`.
+// TestConsoleShots opens the console's pages, takes pictures of them, and logs how long the first view takes.
+// `make console-shots` keeps the pictures.
 func TestConsoleShots(t *testing.T) {
-	dir := os.Getenv("MICA_SHOTS")
-	if dir == "" {
-		t.Skip("it asserts nothing: make console-shots")
-	}
+	testkit.Long(t, testkit.GroupConsole)
+	dir := cmp.Or(os.Getenv("MICA_SHOTS"), t.TempDir())
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}

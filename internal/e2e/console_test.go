@@ -19,6 +19,7 @@ import (
 // TestConsole: sign in, launch, watch, terminate, as a person does it in a browser. What others do shows by itself,
 // names stay text, and who may not do a thing is told so.
 func TestConsole(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
 	m.ImportTiny()
 	b := m.Browser()
@@ -224,6 +225,7 @@ func (b *Browser) lists(id string) {
 
 // TestConsoleIsAccessible to people who do not see it, or not well: axe finds nothing on any page, light and dark.
 func TestConsoleIsAccessible(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	axe, err := os.ReadFile("../../controlplane/console/web/node_modules/axe-core/axe.min.js")
 	if err != nil {
 		testkit.Skip(t, "needs axe-core, which make check installs")
@@ -246,6 +248,7 @@ func TestConsoleIsAccessible(t *testing.T) {
 
 // TestConsoleByKeyboard: who has no pointer signs in, launches, finds an instance, opens a port and terminates.
 func TestConsoleByKeyboard(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
 	m.ImportTiny()
 	m.MustAWS(nil, "ec2", "create-key-pair", "--key-name", "me")
@@ -290,6 +293,7 @@ func TestConsoleByKeyboard(t *testing.T) {
 
 // TestConsoleTypes into a real guest's serial console.
 func TestConsoleTypes(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := real(t, "con")
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
 	m.WaitConsole(id, "MICA-TINY: ready", patience)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // markup is planted wherever users' text goes.
@@ -33,6 +35,7 @@ func (b *Browser) did(action, tool string) (code string) {
 // TestConsoleTools: the search finds anything, lists behave like a spreadsheet, the launch form warns ahead, and the commands
 // that the console shows for a click do the same.
 func TestConsoleTools(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", freeAddress(t)}})
 	m.ImportTiny()
 	const name = markup + ` it's "${a}" `
@@ -49,7 +52,7 @@ func TestConsoleTools(t *testing.T) {
 
 	b.Click("Snapshot")
 	m.Python(fmt.Sprintf("real = boto3.client\nboto3.client = lambda s: real(s, endpoint_url=os.environ['MICA_ENDPOINT'])\n%s", b.did("create-snapshot", "boto3")))
-	shell := exec.Command("sh", "-c", awsCLI()+` --endpoint-url "$MICA_ENDPOINT"`+strings.TrimPrefix(b.did("create-snapshot", "AWS CLI"), "aws"))
+	shell := exec.Command("sh", "-c", `/usr/bin/aws --endpoint-url "$MICA_ENDPOINT"`+strings.TrimPrefix(b.did("create-snapshot", "AWS CLI"), "aws"))
 	shell.Env = m.Env()
 	if out, err := shell.CombinedOutput(); err != nil {
 		t.Errorf("%s: %v\n%s", shell, err, out)
@@ -121,6 +124,7 @@ cw.put_dashboard(DashboardName="jobs", DashboardBody=json.dumps({"widgets": [{"t
 
 // TestConsoleScales: groups, targets, alarms and dashboards are shown, and a group is made larger.
 func TestConsoleScales(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})
 	m.elastic(m.ImportTiny())
 	b := m.Browser()

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,6 +27,8 @@ var (
 		"server.committed.TerminateInstances", "boot.before.destroy", "boot.after.destroy", "boot.before.end", "boot.after.end",
 		"boot.after.forget", "boot.before.delete-tap", "boot.after.delete-tap", "boot.after.release", "volume.before", "volume.after",
 	}
+	// alwaysTested are the points that `make test` covers.
+	alwaysTested = []string{"server.committed.RunInstances", "boot.after.start", "boot.after.destroy", "volume.before"}
 )
 
 // TestKilledAtEveryPoint ends mica with SIGKILL at 28 points of launching and terminating.
@@ -40,6 +43,9 @@ func TestKilledAtEveryPoint(t *testing.T) {
 	m.WaitState(other, "running")
 	for _, point := range launchPoints {
 		t.Run("launch/"+point, func(t *testing.T) {
+			if !slices.Contains(alwaysTested, point) {
+				testkit.Long(t, testkit.GroupGuests)
+			}
 			m.Stop()
 			m.arm(t, point)
 			token := "token-" + strings.ReplaceAll(point, ".", "-")
@@ -70,6 +76,9 @@ func TestKilledAtEveryPoint(t *testing.T) {
 	}
 	for _, point := range terminatePoints {
 		t.Run("terminate/"+point, func(t *testing.T) {
+			if !slices.Contains(alwaysTested, point) {
+				testkit.Long(t, testkit.GroupGuests)
+			}
 			out, err := m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
 			if err != nil {
 				t.Fatal(err)
@@ -190,23 +199,18 @@ func instanceID(t *testing.T, body []byte) string {
 	return out.ID[0]
 }
 
-// waitState is WaitState without the AWS CLI's start-up time.
+// waitState is WaitState without the description, and fails the subtest t.
 func (m *Mica) waitState(t *testing.T, id, want string) {
 	t.Helper()
-	var state struct {
-		Name []string `xml:"reservationSet>item>instancesSet>item>instanceState>name"`
-	}
-	testkit.Wait(t, patience, id+" to be "+want, func() bool {
-		body, err := m.Call("DescribeInstances", "InstanceId.1", id)
-		if err != nil {
-			t.Fatal(err)
-		}
-		state.Name = nil
-		if err := xml.Unmarshal(body, &state); err != nil {
-			t.Fatal(err)
-		}
-		return len(state.Name) == 1 && state.Name[0] == want
-	})
+	in := m.in(t)
+	testkit.Wait(t, patience, id+" to be "+want, func() bool { return in.state(id) == want })
+}
+
+// in returns the same Mica for calls that report to the subtest t.
+func (m *Mica) in(t *testing.T) *Mica {
+	sub := *m
+	sub.t = t
+	return &sub
 }
 
 // processes counts an instance's QEMUs, whatever libvirt believes.

@@ -78,9 +78,7 @@ func (m *Mica) NewAccount(name string) *Mica {
 // Main runs a package's tests and removes the binary that they shared.
 func Main(m *testing.M) {
 	code := m.Run()
-	if bin, err := harness.Shared(); err == nil {
-		os.RemoveAll(filepath.Dir(bin))
-	}
+	harness.RemoveShared()
 	os.Exit(code)
 }
 
@@ -304,24 +302,8 @@ func (m *Mica) Env() []string {
 
 // AWS runs the AWS CLI against this cloud, and returns what it printed and its error.
 func (m *Mica) AWS(args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
-	defer cancel()
-	cmd := exec.CommandContext(ctx, awsCLI(), append([]string{"--endpoint-url", "http://" + m.HTTP, "--output", "json"}, args...)...)
-	cmd.Env = m.Env()
-	var stdout, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := cmd.Run(); err != nil {
-		return stdout.String(), fmt.Errorf("aws %s: %w: %s", strings.Join(args, " "), err, strings.TrimSpace(stderr.String()))
-	}
-	return strings.TrimSpace(stdout.String()), nil
-}
-
-// awsCLI prefers Debian's own, which a fresh machine has.
-func awsCLI() string {
-	if _, err := os.Stat("/usr/bin/aws"); err == nil {
-		return "/usr/bin/aws"
-	}
-	return "aws"
+	out, err := testkit.DebianAWS(m.Env(), append([]string{"--endpoint-url", "http://" + m.HTTP, "--output", "json"}, args...)...)
+	return strings.TrimSpace(out), err
 }
 
 // MustAWS is AWS for calls that must succeed; its output is decoded into out unless

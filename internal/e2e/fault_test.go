@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/xml"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,7 +13,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -46,7 +46,12 @@ func TestFullDisk(t *testing.T) {
 	_ = exec.Command("dd", "if=/dev/zero", "of="+fill, "bs=4k").Run()
 
 	before := files(t, filepath.Join(data, "images"))
-	out, err := m.command(t.Context(), "image", "import", guestimg.Debian(t), "--name", "too-large").CombinedOutput()
+	large, content := filepath.Join(t.TempDir(), "large.raw"), make([]byte, 128<<20)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(content)
+	if err := os.WriteFile(large, content, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	out, err := m.command(t.Context(), "image", "import", large, "--format", "raw", "--name", "too-large").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "space") {
 		t.Errorf("import onto a full disk: %v\n%s", err, out)
 	}

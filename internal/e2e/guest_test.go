@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -21,7 +22,7 @@ func real(t *testing.T, prefix string, flags ...string) *Mica {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "virsh", "qemu-system-x86_64", "ipset", "iptables", "ebtables", "/usr/bin/aws")
-	return Start(t, Options{Prefix: prefix, Flags: append([]string{"--accel", "tcg"}, flags...)})
+	return Start(t, Options{Prefix: prefix, Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)})
 }
 
 // ssh returns a call of ssh into a guest as Debian's user.
@@ -34,6 +35,7 @@ func ssh(key, address string, args ...string) *exec.Cmd {
 // cloud-init, configured by user data through IMDSv2 and reached by SSH through a
 // security group that is then closed.
 func TestDebianGuest(t *testing.T) {
+	testkit.Long(t, testkit.GroupDebian)
 	m := real(t, "deb")
 	ami := m.ImportDebian()
 	key := filepath.Join(m.Dir, "key.pem")
@@ -44,7 +46,8 @@ func TestDebianGuest(t *testing.T) {
 	}
 	group := m.Group("ssh", TCP(22))
 	m.webRole()
-	id := m.Run("--image-id", ami, "--instance-type", "t3.small", "--iam-instance-profile", "Name=web", "--key-name", "k", "--security-group-ids", group,
+	// One vCPU: an emulated guest with several can hang (docs/limits.md).
+	id := m.Run("--image-id", ami, "--instance-type", "t2.small", "--iam-instance-profile", "Name=web", "--key-name", "k", "--security-group-ids", group,
 		"--metadata-options", "HttpTokens=required", "--user-data", UserData("echo from-user-data > /root/proof\necho MICA-TEST: user data ran > /dev/ttyS0\n"))
 	m.WaitConsole(id, "MICA-TEST: user data ran", 3*patience)
 	g := m.Guest(id)
@@ -122,7 +125,7 @@ func TestDebianGuest(t *testing.T) {
 	m.MustAWS(nil, "ec2", "authorize-security-group-ingress", "--group-id", group, "--ip-permissions", TCP(22))
 	testkit.Wait(t, patience, "the rule to let in again", func() bool { return Reachable(g.PublicIP, 22) })
 
-	if out := m.CLI("explain", "instance", id); !strings.Contains(out, "first-token") || !strings.Contains(out, "cloud-init-finished") || !strings.Contains(out, "<domain type='qemu'") {
+	if out := m.CLI("explain", "instance", id); !strings.Contains(out, "first-token") || !strings.Contains(out, "cloud-init-finished") || !strings.Contains(out, "<domain type='") {
 		t.Errorf("explain lacks first-token, cloud-init-finished or the domain:\n%s", out)
 	}
 }

@@ -3,6 +3,7 @@ package e2e
 import (
 	"cmp"
 	"context"
+	"encoding/xml"
 	"fmt"
 	"net"
 	"os"
@@ -52,12 +53,24 @@ func (m *Mica) Guest(id string) Guest {
 // WaitState waits until an instance is in a state, and describes it then.
 func (m *Mica) WaitState(id, state string) Guest {
 	m.t.Helper()
-	var g Guest
-	testkit.Wait(m.t, patience, id+" to be "+state, func() bool {
-		g = m.Guest(id)
-		return g.State.Name == state
-	})
-	return g
+	testkit.Wait(m.t, patience, id+" to be "+state, func() bool { return m.state(id) == state })
+	return m.Guest(id)
+}
+
+// state returns the name of an instance's state. It calls the API directly, which is cheap enough for polling.
+func (m *Mica) state(id string) string {
+	m.t.Helper()
+	var answer struct {
+		Name string `xml:"reservationSet>item>instancesSet>item>instanceState>name"`
+	}
+	body, err := m.Call("DescribeInstances", "InstanceId.1", id)
+	if err == nil {
+		err = xml.Unmarshal(body, &answer)
+	}
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	return answer.Name
 }
 
 // Console returns what a guest has said, over all its boots.

@@ -77,6 +77,7 @@ func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 // BIOS and once by UEFI. Each format and each packing is tried once, and with MICA_IMAGE_ALL=1 each format in
 // each packing: with MICA_UPDATE=1 too it writes the table of docs/images.md.
 func TestImageFormats(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "qemu-img", "xz", "bzip2")
 	m, _ := ownLibvirtd(t, "img")
 	disks, all := guestDisks(t), os.Getenv("MICA_IMAGE_ALL") != ""
@@ -285,6 +286,7 @@ func compareTable(t *testing.T, done map[string][]string) {
 
 // TestImageGet takes an image from a site that is laid out as a distribution's.
 func TestImageGet(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	m, _ := ownLibvirtd(t, "get")
 	dir := t.TempDir()
 	const file = "debian-12-genericcloud-amd64.qcow2"

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -22,7 +23,7 @@ func ownLibvirtd(t *testing.T, prefix string) (*Mica, *testkit.Libvirtd) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "qemu-system-x86_64", "ipset", "iptables", "ebtables")
 	d := testkit.NewLibvirtd(t)
-	return Start(t, Options{Prefix: prefix, Socket: d.Socket(), Flags: []string{"--accel", "tcg", "--cpu-overcommit", "16"}}), d
+	return Start(t, Options{Prefix: prefix, Socket: d.Socket(), Flags: []string{"--accel", guestimg.Accel(t), "--cpu-overcommit", "16"}}), d
 }
 
 // launch runs a tiny guest and returns its id at once.
@@ -146,6 +147,7 @@ func (e *echo) say(s string) {
 // launched or terminated, at several moments of that. The one that runs hears nothing
 // of it; the launch is finished, or fails with a reason; what is terminated is gone.
 func TestLibvirtdKilled(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	m, d := ownLibvirtd(t, "lvk")
 	ami := m.ImportTiny()
 	group := m.Group("open", TCP(7))
@@ -209,6 +211,7 @@ func TestLibvirtdKilled(t *testing.T) {
 // TestHypervisorAway: calls are taken while the hypervisor does not answer, and done when
 // it does again; a mica that is killed and restarted meanwhile forgets none of them.
 func TestHypervisorAway(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	m, d := ownLibvirtd(t, "lva")
 	ami := m.ImportTiny()
 	ids := map[string]string{}

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -13,9 +12,7 @@ import (
 // A guest reads a large volume as soon as it is made of a snapshot, whatever of it is on the host by then. The snapshot can be deleted
 // meanwhile, and what serves it be killed. In the end the volume needs neither.
 func TestVolumeIsUsedBeforeItIsLoaded(t *testing.T) {
-	if os.Getenv("MICA_LOADING") == "" {
-		t.Skip("minutes of disk traffic under emulation are part of make soak")
-	}
+	testkit.Long(t, testkit.GroupStorage)
 	m := real(t, "ld")
 	guest := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
 	m.WaitConsole(guest, "disk boots=1(?s:.*)MICA-TINY: ready", patience)

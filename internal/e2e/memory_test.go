@@ -99,9 +99,7 @@ func TestInstanceStore(t *testing.T) {
 
 // Two guests continue from one saved Debian, and each is itself. As they have qemu-guest-agent, what needs that is tried too.
 func TestFastLaunch(t *testing.T) {
-	if os.Getenv("MICA_DEBIAN_BOOTS") == "" {
-		t.Skip("several boots of Debian are part of make soak")
-	}
+	testkit.Long(t, testkit.GroupDebian)
 	m := real(t, "fast")
 	ami, tiny := m.ImportDebian(), m.ImportTiny()
 	m.must("EnableFastLaunch", "ImageId", tiny)

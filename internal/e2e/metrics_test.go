@@ -1,8 +1,9 @@
 package e2e
 
 import (
-	"os"
 	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 const watching = `
@@ -56,9 +57,7 @@ fails("ResourceNotFoundException", logs.get_log_events, **stream)`)
 
 // TestGuestMetrics: a real guest's work shows in its metrics, and an alarm on its processor stops it.
 func TestGuestMetrics(t *testing.T) {
-	if os.Getenv("MICA_LOADING") == "" {
-		t.Skip("it keeps a processor busy for minutes: make soak runs it")
-	}
+	testkit.Long(t, testkit.GroupScaling)
 	m := real(t, "met")
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--user-data",
 		"#!/bin/sh\nwhile :; do dd if=/dev/urandom of=/disk/x bs=64k count=4 conv=fsync; wget -q -O /dev/null http://169.254.169.254/; done 2>/dev/null &")

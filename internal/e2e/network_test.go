@@ -47,6 +47,7 @@ func (m *Mica) groupIn(vpc, name string, ingress ...string) string {
 // behind a NAT gateway; Elastic IPs; groups that name a group of the other VPC; and a
 // network ACL. Real guests say what passes.
 func TestANetworkOfOnesOwn(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	m := real(t, "net")
 	ami := m.ImportTiny()
 	a, b := m.segment("10.20.0.0/16", "10.20.1.0/24"), m.segment("10.30.0.0/16", "10.30.1.0/24")

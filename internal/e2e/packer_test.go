@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -12,9 +11,7 @@ import (
 
 // Packer changes a real Debian over SSH and makes an image of it. An instance of that image boots, and has the change.
 func TestPackerBuildsDebian(t *testing.T) {
-	if os.Getenv("MICA_DEBIAN_BOOTS") == "" {
-		t.Skip("two boots of Debian are part of make soak")
-	}
+	testkit.Long(t, testkit.GroupDebian)
 	testkit.NeedProgram(t, "packer")
 	m := real(t, "pkr")
 	cmd := exec.Command("packer", "build", "-color=false", "-")

@@ -11,9 +11,7 @@ import (
 
 // TestSDKs: Amazon's SDKs for Go and JavaScript launch an instance with a role, and remove it all.
 func TestSDKs(t *testing.T) {
-	if os.Getenv("MICA_SDKS") == "" {
-		t.Skip("it downloads them, and Go's takes 3 GB to compile: make soak runs it")
-	}
+	testkit.Long(t, testkit.GroupClients)
 	testkit.NeedProgram(t, "node", "npm")
 	m, dir := Start(t, Options{Sim: true}), t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("testdata/sdk")); err != nil {

@@ -20,9 +20,7 @@ import (
 // TestEveryServiceByCLI calls every action of the services besides EC2 with the AWS CLI, and looks at the answers. Whoever
 // adds an action adds its command to testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // the command line takes a moment for each command
-	}
+	testkit.NotShort(t)
 	m, dir := Start(t, Options{Sim: true}), t.TempDir()
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {

@@ -17,9 +17,8 @@ var changes = regexp.MustCompile(`(?m)^module\.((?:instance|volume|placement)\.\
 // TestTerraform applies what users write, changes and destroys it. What Terraform reads back is what it
 // asked for: each apply leaves nothing to do, and the end nothing at all.
 func TestTerraform(t *testing.T) {
-	if testing.Short() {
-		t.Skip("short") // each command takes seconds to start
-	}
+	testkit.Long(t, testkit.GroupClients)
+	testkit.NotShort(t)
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "12"}})
 	ami := m.ImportTiny()
 	dir := t.TempDir()

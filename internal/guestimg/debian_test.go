@@ -33,6 +33,7 @@ exit 0
 // One image boots by BIOS and by UEFI, gives interfaces their addresses when they are plugged, and takes upgrades of its
 // kernel and of GRUB. cloud-init, which the tests of package e2e have, is left out: it takes most of a boot.
 func TestDebianBootsAndUpgrades(t *testing.T) {
+	testkit.Long(t, testkit.GroupDebian)
 	image := Debian(t)
 	testkit.NeedProgram(t, qemu, "qemu-img", "debugfs")
 	const firmware = "/usr/share/ovmf/OVMF.fd"

@@ -42,7 +42,7 @@ func bootDisk(t *testing.T, format, disk string, more ...string) *guest {
 	t.Helper()
 	dir := t.TempDir()
 	g := &guest{t: t, console: filepath.Join(dir, "console.log"), monitor: filepath.Join(dir, "qmp"), ended: make(chan error, 1)}
-	cmd := exec.Command(qemu, append([]string{"-nodefaults", "-no-user-config", "-display", "none", "-M", "q35", "-accel", "tcg", "-cpu", "max", "-m", "256",
+	cmd := exec.Command(qemu, append([]string{"-nodefaults", "-no-user-config", "-display", "none", "-M", "q35", "-accel", Accel(t), "-cpu", "max", "-m", "256",
 		"-drive", "if=none,id=d,format=" + format + ",file=" + disk, "-device", "virtio-blk-pci,drive=d,bootindex=1",
 		"-netdev", "user,id=n,restrict=on", "-device", "virtio-net-pci,netdev=n",
 		"-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r",

@@ -14,6 +14,7 @@ import (
 
 // Volumes in Ceph are saved, restored and grown, move with their guest, and outlive its host.
 func TestVolumesInCeph(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
 	need(t)
 	c, config := new(cluster), ""
 	t.Cleanup(func() { must(t, c.end()) })
@@ -29,14 +30,14 @@ func TestVolumesInCeph(t *testing.T) {
 	var l *ledger
 	for _, encrypted := range []string{"true", "false"} {
 		made := c.ask(t, "CreateVolume", "AvailabilityZone", zone, "Size", "1", "Encrypted", encrypted, "ClientToken", encrypted)
-		l = &ledger{volume: &volume{c: c, id: between(made, "<volumeId>", "</volumeId>")}}
+		l = newLedger(t, &volume{c: c, id: between(made, "<volumeId>", "</volumeId>")})
 		snapshot := func() string {
 			return between(c.ask(t, "CreateSnapshot", "VolumeId", l.id), "<snapshotId>", "</snapshotId>")
 		}
 		l.attach(t, other)
-		l.put(other, some())
+		l.put(other, l.some())
 		c.restored(t, l, snapshot(), g, l.flushed())
-		l.put(other, some())
+		l.put(other, l.some())
 		c.ask(t, "ModifyVolume", "VolumeId", l.id, "Size", "2")
 		testkit.Wait(t, deadline, "the volume to be larger", func() bool {
 			out, _ := other.sh(l.in("cat /sys/class/block/${d#/dev/}/size"))
@@ -49,7 +50,7 @@ func TestVolumesInCeph(t *testing.T) {
 
 	l.attach(t, g)
 	l.whileWriting(g, func() { c.moves(t, g) })
-	l.put(g, some())
+	l.put(g, l.some())
 	must(t, c.PowerOff(t.Context(), g.Host))
 	now := c.settled(t, g.ID)
 	if now.Host == g.Host {

@@ -15,6 +15,7 @@ import (
 // ones start. Asked itself, it refuses signatures of the right time, as EC2 does: who asks the
 // others is served.
 func TestWrongClock(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	c.watchLeases(t)
 	const wrong = "s2"
@@ -36,11 +37,7 @@ func TestWrongClock(t *testing.T) {
 			clock("")
 		}
 	})
-	offsets := []string{"10m", "-10m"}
-	if !soaking() {
-		offsets = offsets[:1]
-	}
-	for _, offset := range offsets {
+	for _, offset := range []string{"10m", "-10m"} {
 		r := c.record(t)
 		clock(offset)
 		c.answering(t, 3)

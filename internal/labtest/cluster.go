@@ -1,6 +1,6 @@
 // Package labtest breaks a real cluster of the lab in the ways that clusters break, and
-// looks whether what was acknowledged is still there and guests went on. All of its tests
-// share one lab, and each leaves it whole.
+// looks whether what was acknowledged is still there and guests went on. Most of its tests
+// share one lab, and each leaves it in working order.
 package labtest
 
 import (
@@ -12,9 +12,7 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -73,8 +71,12 @@ func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...
 	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
 		return err
 	}
+	binary, err := harness.Shared()
+	if err != nil {
+		return err
+	}
 	s := lab.Spec{
-		Binary: filepath.Join(dir, "mica"), Servers: 3, Hosts: hosts, DiskMiB: 640, Region: region, Shared: true, Lease: lease, Accel: "tcg",
+		Binary: binary, Servers: 3, Hosts: hosts, DiskMiB: 640, Region: region, Shared: true, Lease: lease, Accel: guestimg.Accel(t),
 		Flags: []string{"--root-access-key", accessKey, "--root-secret-key", secretKey, "--cpu-overcommit", "32", "--instance-types", filepath.Join(dir, "types.yaml")},
 	}
 	types := fmt.Sprintf("types:\n  - name: %s\n    vcpus: 1\n    memory_mib: 128\n", smallest)
@@ -87,9 +89,6 @@ func (c *cluster) raise(t testing.TB, hosts int, lease time.Duration, change ...
 	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2))
 	for _, c := range change {
 		c(&s)
-	}
-	if err := harness.Build(context.Background(), s.Binary); err != nil {
-		return err
 	}
 	if c.Lab, err = lab.Create(filepath.Join(dir, "lab"), s, nil); err != nil {
 		return err
@@ -180,26 +179,14 @@ func (c *cluster) mark() {
 
 // aws runs the AWS CLI against the first server.
 func (c *cluster) aws(out any, args ...string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
-	defer cancel()
-	program := "aws"
-	if _, err := os.Stat("/usr/bin/aws"); err == nil { // Debian's own, which a fresh machine has
-		program = "/usr/bin/aws"
+	env := []string{"AWS_ACCESS_KEY_ID=" + accessKey, "AWS_SECRET_ACCESS_KEY=" + secretKey, "AWS_DEFAULT_REGION=" + region,
+		"AWS_PAGER=", "AWS_EC2_METADATA_DISABLED=true"}
+	endpoint := c.Spec.Endpoint(c.Spec.Nodes()[0])
+	answer, err := testkit.DebianAWS(env, append([]string{"--endpoint-url", endpoint, "--output", "json", "ec2"}, args...)...)
+	if err != nil || out == nil {
+		return err
 	}
-	cmd := exec.CommandContext(ctx, program, append([]string{"--endpoint-url", c.Spec.Endpoint(c.Spec.Nodes()[0]), "--output", "json", "ec2"}, args...)...)
-	own := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AWS_") })
-	cmd.Env = append(own, "AWS_ACCESS_KEY_ID="+accessKey, "AWS_SECRET_ACCESS_KEY="+secretKey, "AWS_DEFAULT_REGION="+region, "AWS_REGION="+region,
-		"AWS_PAGER=", "AWS_CONFIG_FILE=/dev/null", "AWS_SHARED_CREDENTIALS_FILE=/dev/null", "AWS_EC2_METADATA_DISABLED=true")
-	var stderr strings.Builder
-	cmd.Stderr = &stderr
-	b, err := cmd.Output()
-	if err != nil {
-		return fmt.Errorf("aws %s: %w: %s", strings.Join(args, " "), err, stderr.String())
-	}
-	if out == nil {
-		return nil
-	}
-	return json.Unmarshal(b, out)
+	return json.Unmarshal([]byte(answer), out)
 }
 
 // versions are those of the services' APIs.

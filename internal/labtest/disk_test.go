@@ -94,6 +94,7 @@ func (c *cluster) pid(node, unit string) int {
 // TestFullDiskUnderTheLog of the leader, and of a follower: that server ends when its log
 // needs space, the others go on, and with space again it is back, and nothing is lost.
 func TestFullDiskUnderTheLog(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	for _, which := range []string{"leader", "follower"} {
 		t.Run(which, func(t *testing.T) {
 			c := shared(t)
@@ -122,6 +123,7 @@ func TestFullDiskUnderTheLog(t *testing.T) {
 // TestFullImageStore: an import onto a full disk fails, says why, and leaves nothing; with
 // space again the same import works.
 func TestFullImageStore(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	store := func(server string) string {
 		files, _ := filepath.Glob(filepath.Join(c.data(server), "images", "*"))
@@ -155,6 +157,7 @@ func TestFullImageStore(t *testing.T) {
 // write may be lost whatever a second try says. It starts again, and nothing acknowledged is
 // lost.
 func TestBrokenDisk(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	testkit.NeedProgram(t, "strace")
 	for _, broken := range []struct{ which, inject string }{
 		{"leader", "fsync,fdatasync:error=EIO:when=1"},

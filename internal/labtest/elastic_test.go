@@ -21,9 +21,7 @@ import (
 // TestKillItWhileItScales: a group behind a load balancer follows its load out and in without a failed request. In between a guest, a node,
 // a host and the leader are killed, and what that costs is counted.
 func TestKillItWhileItScales(t *testing.T) {
-	if !soaking() {
-		t.Skip("it takes a quarter of an hour: make soak runs it")
-	}
+	testkit.Long(t, testkit.GroupScaling)
 	c := shared(t)
 	group, addresses := c.scaledService(t)
 	healthy := func(n int) []string {

@@ -45,6 +45,7 @@ func TestKillTheLeader(t *testing.T) {
 }
 
 func TestKillAFollower(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	r := c.record(t)
 	if err := c.Kill(c.follower(t), "server"); err != nil {
@@ -57,6 +58,7 @@ func TestKillAFollower(t *testing.T) {
 
 // TestPowerOfTheLeader: its machine is gone and comes back with its disk.
 func TestPowerOfTheLeader(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	c.watchLeases(t)
 	r := c.record(t)
@@ -75,6 +77,7 @@ func TestPowerOfTheLeader(t *testing.T) {
 // TestPauseTheLeader for ten seconds: the others go on, and when it is back it does not
 // answer from the past.
 func TestPauseTheLeader(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	c.watchLeases(t)
 	r := c.record(t)
@@ -121,6 +124,7 @@ func (c *cluster) askOthers(t *testing.T, but, action string, params ...string) 
 // TestPartitionTheLeader from the other servers and the hosts, but not from its clients: it
 // answers nothing rather than something wrong.
 func TestPartitionTheLeader(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	c.watchLeases(t)
 	r := c.record(t)
@@ -158,6 +162,7 @@ func TestPartitionTheLeader(t *testing.T) {
 
 // TestKillTheAgentAndLibvirtd of a host: its guest goes on, and the host takes new ones.
 func TestKillTheAgentAndLibvirtd(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	for _, unit := range []string{"agent", "libvirtd", "virtlogd", "guardian"} {
 		if err := c.Kill("h1", unit); err != nil {
@@ -199,6 +204,7 @@ func (c *cluster) terminate(t *testing.T, id string) {
 
 // TestKillQEMU: the instance starts again by itself, as it was.
 func TestKillQEMU(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	out := c.ask(t, "RunInstances", "ImageId", c.ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "SecurityGroupId.1", c.group, "ClientToken", fmt.Sprint(time.Now().UnixNano()))
 	id := ids(out)[0]
@@ -211,23 +217,27 @@ func TestKillQEMU(t *testing.T) {
 	c.untouched(t)
 }
 
-// TestShortPartitionOfAHost: shorter than its lease, so nothing happens to its guests, which
-// answer all the time.
+// TestShortPartitionOfAHost cuts a host off for half of its lease. Its guest would be fenced if the lease ran out. Here the
+// guest answers all the time and keeps its process, and the host renews its lease afterwards.
 func TestShortPartitionOfAHost(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	c.watchLeases(t)
-	if err := c.Partition([]string{"h2"}, c.servers(), false); err != nil {
-		t.Fatal(err)
-	}
+	host := c.Guests[0].Host // of the guest that may be started elsewhere
+	must(t, c.Partition([]string{host}, c.servers(), false))
 	t.Cleanup(func() { _ = c.Heal() })
-	for _, g := range c.Guests {
-		if err := g.answers(); err != nil {
-			t.Errorf("%s on %s: %v", g.ID, g.Host, err)
+	cut := time.Now()
+	// The lease only gets this short if the partition works. A lease that was too short from the start ends the guest first.
+	testkit.Wait(t, deadline, "half of the lease to pass", func() bool {
+		for _, g := range c.Guests {
+			if err := g.answers(); err != nil {
+				t.Fatalf("%s on %s, %v after the cut: %v", g.ID, g.Host, time.Since(cut), err)
+			}
 		}
-	}
-	if err := c.Heal(); err != nil {
-		t.Fatal(err)
-	}
+		return c.leaseLeft(t, host) < c.Spec.Lease/2 && time.Since(cut) > c.Spec.Lease/3
+	})
+	must(t, c.Heal())
+	testkit.Wait(t, deadline, "a new lease", func() bool { return c.leaseLeft(t, host) > c.Spec.Lease/2 })
 	c.whole(t)
 	c.untouched(t)
 }

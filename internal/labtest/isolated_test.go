@@ -20,7 +20,7 @@ import (
 // soaking says whether this is `make soak`, which has the time.
 func soaking() bool { return os.Getenv("MICA_ISOLATED_RUNS") != "" }
 
-// runs is how often a host is isolated: once in `make test`, a hundred times in `make soak`.
+// runs is how often a host is isolated: once in the group lab, a hundred times in `make soak`.
 func runs(t *testing.T) int {
 	n, err := strconv.Atoi(os.Getenv("MICA_ISOLATED_RUNS"))
 	if err != nil {
@@ -38,6 +38,7 @@ const isolatedLease = 10 * time.Second
 // guardian ends the guest, and only then it is started on another host, from its disk: by
 // the clocks of both, in every run. The lab is of its own, for its lease.
 func TestHostIsolated(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	need(t)
 	c := &cluster{}
 	t.Cleanup(func() {

@@ -34,7 +34,7 @@ type held struct {
 	least   time.Duration // that was left of one
 }
 
-// watchLeases begins to watch; the test's log says what was seen.
+// watchLeases watches the hosts' leases until the test ends, and fails the test if one ran out.
 func (c *cluster) watchLeases(t *testing.T) *leases {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -62,6 +62,9 @@ func (c *cluster) watchLeases(t *testing.T) *leases {
 		for _, host := range slices.Sorted(maps.Keys(l.hosts)) {
 			h := l.hosts[host]
 			t.Logf("%s: %v at most between two leases, %v at least left of %v", host, h.longest.Round(10*time.Millisecond), h.least.Round(10*time.Millisecond), c.Spec.Lease)
+			if h.least <= 0 {
+				t.Errorf("the lease of %s ran out, or was never seen", host)
+			}
 		}
 	})
 	return l
@@ -74,25 +77,42 @@ func (c *cluster) guardianFile(host, name string) string {
 	return fmt.Sprintf("/proc/%d/root/run/mica/guardian/%s", pid, name)
 }
 
-func (l *leases) look(h *held, file string) {
-	b, err := os.ReadFile(file)
+// leaseEnd reads the end of a lease, on the guardian's clock.
+func leaseEnd(file string) (time.Duration, error) {
 	var at struct {
 		Until time.Duration `json:"until"`
 	}
-	if err != nil || json.Unmarshal(b, &at) != nil {
+	b, err := os.ReadFile(file)
+	if err == nil {
+		err = json.Unmarshal(b, &at)
+	}
+	return at.Until, err
+}
+
+// leaseLeft returns how much of a host's lease remains.
+func (c *cluster) leaseLeft(t *testing.T, host string) time.Duration {
+	t.Helper()
+	until, err := leaseEnd(c.guardianFile(host, "lease"))
+	must(t, err)
+	return until - guardian.Now()
+}
+
+func (l *leases) look(h *held, file string) {
+	until, err := leaseEnd(file)
+	if err != nil {
 		return
 	}
 	now := guardian.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if h.since == 0 {
-		h.least = at.Until - now
+		h.least = until - now
 	}
-	h.least = min(h.least, at.Until-now)
+	h.least = min(h.least, until-now)
 	if h.since != 0 {
 		h.longest = max(h.longest, now-h.since)
 	}
-	if at.Until != h.until {
-		h.until, h.since = at.Until, now
+	if until != h.until {
+		h.until, h.since = until, now
 	}
 }

@@ -20,16 +20,23 @@ const ledgerBlocks = 64
 // ledger has what a volume's guest flushed last to each block: a number that grows with each write.
 type ledger struct {
 	*volume
-	mu    sync.Mutex
-	last  int
-	acked [ledgerBlocks]int // the newest number whose flush was answered
-	tried [ledgerBlocks]int // the newest number that was sent; it may be there or not
+	mu     sync.Mutex
+	random *rand.Rand
+	last   int
+	acked  [ledgerBlocks]int // the newest number whose flush was answered
+	tried  [ledgerBlocks]int // the newest number that was sent; it may be there or not
+}
+
+func newLedger(t *testing.T, v *volume) *ledger {
+	return &ledger{volume: v, random: rand.New(rand.NewPCG(testkit.Seed(t), 0))}
 }
 
 // some are blocks to write to next.
-func some() (at []int) {
+func (l *ledger) some() (at []int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for range 8 {
-		at = append(at, rand.IntN(ledgerBlocks))
+		at = append(at, l.random.IntN(ledgerBlocks))
 	}
 	return at
 }
@@ -91,7 +98,7 @@ func (l *ledger) whileWriting(by guest, do func()) {
 			case <-stop:
 				return
 			default:
-				l.put(by, some())
+				l.put(by, l.some())
 			}
 		}
 	})
@@ -102,6 +109,7 @@ func (l *ledger) whileWriting(by guest, do func()) {
 
 // TestVolumesLast on hosts that share no storage, whatever is killed, and when a host is lost.
 func TestVolumesLast(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
 	need(t)
 	snapshots := t.TempDir()
 	must(t, os.Chmod(snapshots, 0o755))
@@ -129,7 +137,7 @@ func TestVolumesLast(t *testing.T) {
 // restored, grown and given to another host, and something is killed each time. Nothing that was flushed is
 // lost, a snapshot has what was flushed before it, and no file is left over.
 func (c *cluster) killsBesideVolumes(t *testing.T) {
-	l := &ledger{volume: c.volume(t, c.Guests[0])}
+	l := newLedger(t, c.volume(t, c.Guests[0]))
 	all := make([]int, ledgerBlocks)
 	for i := range all {
 		all[i] = i
@@ -141,11 +149,12 @@ func (c *cluster) killsBesideVolumes(t *testing.T) {
 	if soaking() {
 		kills = 50
 	}
+	moments := rand.New(rand.NewPCG(testkit.Seed(t), 1))
 	for round := range kills {
 		by := c.settled(t, c.Guests[has].ID)
 		victim := []string{by.ID, "agent", "libvirtd", "server"}[(round+round/4)%4]
 		kill := func() {
-			<-time.After(time.Duration(rand.IntN(1500)) * time.Millisecond) // at any moment of what is going on
+			<-time.After(time.Duration(moments.IntN(1500)) * time.Millisecond) // at any moment of what is going on
 			node := by.Host
 			if victim == "server" {
 				node = c.lead(t)
@@ -193,7 +202,7 @@ func (c *cluster) killsBesideVolumes(t *testing.T) {
 		if t.Failed() {
 			t.FailNow()
 		}
-		l.put(now, some())
+		l.put(now, l.some())
 	}
 	testkit.Wait(t, deadline, "one host to have the volume", func() bool { return len(l.hosts()) == 1 })
 	c.ask(t, "DetachVolume", "VolumeId", l.id)

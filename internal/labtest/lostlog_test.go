@@ -4,11 +4,14 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // TestAServerLosesItsLog: the first server still has --bootstrap among its flags, and its log is
 // gone. It comes back as a member of the cluster, and no guest notices.
 func TestAServerLosesItsLog(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	s := c.servers()[0]
 	must(t, c.Hold(s, "server"))

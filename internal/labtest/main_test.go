@@ -1,23 +1,20 @@
 package labtest
 
 import (
-	"errors"
 	"fmt"
 	"os"
-	"sync"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/guestimg"
+	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
-var (
-	once sync.Once
-	one  *cluster
-	made error
-)
+// one is the lab that tests share, nil until a test needs it.
+var one *cluster
 
-// TestMain ends the lab that the tests shared.
+// TestMain ends the shared lab and removes the shared binary.
 func TestMain(m *testing.M) {
 	code := m.Run()
 	if one != nil {
@@ -26,26 +23,33 @@ func TestMain(m *testing.M) {
 			code = 1
 		}
 	}
+	harness.RemoveShared()
 	os.Exit(code)
 }
 
-// shared returns the lab, whole, and shows its logs if the test fails. Its hosts' lease is so
-// long that it does not run out because the machine is busy: that is another test's.
+// shared returns the lab in working order, and shows its logs if the test fails. A failed test may have left the lab broken,
+// so the next test gets a new one. The hosts' lease is long enough for a busy machine.
 func shared(t *testing.T) *cluster {
 	t.Helper()
 	need(t)
-	once.Do(func() {
-		one, made = new(cluster), errors.New("the lab was not made, as an earlier test says")
-		made = one.raise(t, 2, time.Minute)
+	isNew := one == nil
+	if isNew {
+		one = new(cluster)
+	}
+	t.Cleanup(func() {
+		if t.Failed() && one != nil {
+			if err := one.end(); err != nil {
+				t.Errorf("the lab does not end: %v", err)
+			}
+			one = nil
+		}
 	})
 	one.logsOf(t)
-	if made != nil {
-		t.Fatal(made)
+	if isNew {
+		must(t, one.raise(t, 2, time.Minute))
 	}
 	one.whole(t)
-	if err := one.begin(t); err != nil {
-		t.Fatal(err)
-	}
+	must(t, one.begin(t))
 	return one
 }
 
@@ -53,5 +57,6 @@ func shared(t *testing.T) *cluster {
 func need(t *testing.T) {
 	t.Helper()
 	testkit.NeedRoot(t)
-	testkit.NeedProgram(t, "ip", "tc", "ebtables", "nsenter", "mkfs.ext4", "libvirtd", "virtlogd", "aws")
+	testkit.NeedProgram(t, "ip", "tc", "ebtables", "nsenter", "mkfs.ext4", "libvirtd", "virtlogd", "/usr/bin/aws")
+	guestimg.Accel(t)
 }

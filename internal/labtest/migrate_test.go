@@ -161,6 +161,7 @@ func apart(t *testing.T) (c *cluster, point string) {
 // guest runs: the source's, as long as that has not written down that it let go, and from
 // then on the destination's.
 func TestMigrateWithItsDisk(t *testing.T) {
+	testkit.Long(t, testkit.GroupMigration)
 	c, point := apart(t)
 	g := c.Guests[0]
 	v := c.volume(t, g)

@@ -18,21 +18,20 @@ import (
 // A moveFault is what goes wrong while a guest's memory is on its way.
 type moveFault struct {
 	name string
-	soak bool // in `make soak` alone
 	do   func(t *testing.T, c *cluster, from, to, id string)
 	want string // "stays", "moves", "ends", or "runs": on either host
 }
 
 var moveFaults = []moveFault{
-	{"the guest of the destination is killed", false, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, id)) }, "stays"},
-	{"the hosts lose each other", false, func(t *testing.T, c *cluster, from, to, id string) {
+	{"the guest of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, id)) }, "stays"},
+	{"the hosts lose each other", func(t *testing.T, c *cluster, from, to, id string) {
 		must(t, c.Partition([]string{from}, []string{to}, false))
 	}, "stays"},
-	{"the leader is killed", false, func(t *testing.T, c *cluster, from, to, id string) {
+	{"the leader is killed", func(t *testing.T, c *cluster, from, to, id string) {
 		must(t, c.Kill(c.lead(t), "server"))
 		must(t, c.Slow(from, "off"))
 	}, "moves"},
-	{"the leader stands still", true, func(t *testing.T, c *cluster, from, to, id string) {
+	{"the leader stands still", func(t *testing.T, c *cluster, from, to, id string) {
 		leader := c.lead(t)
 		must(t, c.Pause(leader, "server"))
 		t.Cleanup(func() { _ = c.Resume(leader, "all") })
@@ -51,18 +50,18 @@ var moveFaults = []moveFault{
 		testkit.Wait(t, deadline, "the guest to have moved", func() bool { return c.onlyOn(t, id) == to })
 		must(t, c.Resume(leader, "server"))
 	}, "moves"},
-	{"the agent of the source is killed", true, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "agent")) }, "runs"},
-	{"the agent of the destination is killed", true, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "agent")) }, "runs"},
-	{"libvirtd of the source is killed", true, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "libvirtd")) }, "runs"},
-	{"libvirtd of the destination is killed", true, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "libvirtd")) }, "runs"},
-	{"the destination loses power", true, func(t *testing.T, c *cluster, from, to, id string) {
+	{"the agent of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "agent")) }, "runs"},
+	{"the agent of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "agent")) }, "runs"},
+	{"libvirtd of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "libvirtd")) }, "runs"},
+	{"libvirtd of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "libvirtd")) }, "runs"},
+	{"the destination loses power", func(t *testing.T, c *cluster, from, to, id string) {
 		must(t, c.PowerOff(t.Context(), to))
 		testkit.Wait(t, deadline, "the move to be given up", func() bool {
 			return !strings.Contains(c.jobOf(from, id), "Memory processed")
 		})
 		must(t, c.PowerOn(t.Context(), to))
 	}, "stays"},
-	{"the guest of the source is killed", false, func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, id)) }, "ends"},
+	{"the guest of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, id)) }, "ends"},
 }
 
 // TestMoveUnderFault: whatever goes while a guest's memory is on its way, at the end one
@@ -70,13 +69,11 @@ var moveFaults = []moveFault{
 // time two do. Where it goes on, it is the process that it was or the one that it moved to,
 // and its connections go on.
 func TestMoveUnderFault(t *testing.T) {
+	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)
 	g := c.many(t, 1, c.group, "")[0]
 	t.Cleanup(func() { c.terminate(t, g.ID) })
 	for _, f := range moveFaults {
-		if f.soak && !soaking() {
-			continue
-		}
 		t.Run(f.name, func(t *testing.T) {
 			g = c.moveUnder(t, c.settled(t, g.ID), f)
 		})
@@ -138,6 +135,7 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 // TestDrainMovesGuests: a host is drained, and the leader goes meanwhile. All of its guests
 // are on the other then, none was started again, and their connections go on.
 func TestDrainMovesGuests(t *testing.T) {
+	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)
 	here := c.Guests[0].Host
 	there := c.other(here)

@@ -23,7 +23,7 @@ func TestPowerCuts(t *testing.T) {
 		name  string
 		nodes []string
 		again []string // cut once more when they are on their way
-		soak  bool
+		long  bool
 	}{
 		{"one host", []string{"h1"}, nil, true},
 		{"all hosts", hosts, nil, true},
@@ -31,10 +31,10 @@ func TestPowerCuts(t *testing.T) {
 		{"the whole cluster twice", all, all, true},
 	}
 	for _, cut := range cuts {
-		if cut.soak && !soaking() {
-			continue
-		}
 		t.Run(cut.name, func(t *testing.T) {
+			if cut.long {
+				testkit.Long(t, testkit.GroupLab)
+			}
 			must(t, c.begin(t))
 			before := slices.Clone(c.Guests)
 			boots := map[string]int{}

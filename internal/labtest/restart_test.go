@@ -17,11 +17,12 @@ import (
 )
 
 // TestRestartWithManyGuests: agents and libvirtds are restarted while guests run, a few in
-// `make test`, MICA_LAB_GUESTS in `make soak`. None of them is touched. What their groups let
+// the group lab, MICA_LAB_GUESTS in `make soak`. None of them is touched. What their groups let
 // in goes on to get in and nothing else does, and their metadata is away for less than a
 // second: that is measured, and checked only where the number of guests was given, as a
 // machine may be busy.
 func TestRestartWithManyGuests(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	n, err := strconv.Atoi(os.Getenv("MICA_LAB_GUESTS"))
 	strict := err == nil
 	if !strict {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // TestStandStill: an agent, a libvirtd and a guest's QEMU stand still for ten seconds, at
@@ -12,6 +14,7 @@ import (
 // without agent and libvirtd; what was asked for meanwhile is done afterwards, and nothing is
 // taken for ended.
 func TestStandStill(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	paused, other := c.Guests[1], c.Guests[0]
 	if paused.Host == other.Host {
@@ -54,6 +57,7 @@ func TestStandStill(t *testing.T) {
 // TestRollingRestartWithGuests of all servers, then of agents and libvirtds, under load and with real
 // guests: what was acknowledged is there, and guests are not touched.
 func TestRollingRestartWithGuests(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	r := c.record(t)
 	for _, s := range c.servers() {

@@ -9,7 +9,10 @@ import (
 	"github.com/micacloud/mica/internal/testkit"
 )
 
-func TestMigrateByUEFIOnSharedStorage(t *testing.T) { shared(t).movesByUEFI(t) }
+func TestMigrateByUEFIOnSharedStorage(t *testing.T) {
+	testkit.Long(t, testkit.GroupMigration)
+	shared(t).movesByUEFI(t)
+}
 
 // movesByUEFI moves a guest that has UEFI and a TPM there and back, and boots it again: its
 // firmware's variables and its TPM are where its disk is.

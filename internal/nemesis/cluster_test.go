@@ -264,7 +264,7 @@ func (c *cluster) sinceBeginning(_ []string, a slog.Attr) slog.Attr {
 func (c *cluster) keepLog() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.failed == 0 && os.Getenv("MICA_KEEP_LOG") == "" {
+	if keep := os.Getenv("MICA_KEEP_LOG") != ""; c.failed == 0 && !keep {
 		return
 	}
 	name := filepath.Join(os.TempDir(), fmt.Sprintf("mica-nemesis-%s-%d.log", strings.ReplaceAll(c.t.Name(), "/", "-"), c.seed))

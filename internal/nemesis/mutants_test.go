@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // mutant is a mistake in the product, and the file it is in. The harness must find it.
@@ -62,21 +64,15 @@ var mutants = []mutant{
 }
 
 // TestMutants makes each mistake in turn, and runs seeds and scenarios until one fails.
-// It takes minutes a mistake: MICA_MUTANTS=1 asks for all, another text for those with
-// that in their name.
+// -run TestMutants/NAME selects one.
 func TestMutants(t *testing.T) {
-	which := os.Getenv("MICA_MUTANTS")
-	if which == "" {
-		t.Skip("asked for by MICA_MUTANTS=1")
-	}
+	testkit.Long(t, testkit.GroupMutants)
 	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range mutants {
-		if which == "1" || strings.Contains(m.name, which) {
-			t.Run(m.name, func(t *testing.T) { m.run(t, root) })
-		}
+		t.Run(m.name, func(t *testing.T) { m.run(t, root) })
 	}
 }
 
@@ -116,13 +112,13 @@ func (m mutant) run(t *testing.T, root string) {
 		}
 	}
 	binary := filepath.Join(dir, "mutant.test")
-	build := exec.Command("go", "test", "-c", "-overlay", overlay, "-o", binary, ".")
+	build := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", binary, ".")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("it does not compile: %v\n%s", err, out)
 	}
 	began := time.Now()
 	run := exec.Command(binary, "-test.failfast", "-test.run", "TestSeeds|TestScenarios", "-test.timeout", "10m")
-	run.Env = append(os.Environ(), "MICA_SEEDS=60", "MICA_MUTANTS=")
+	run.Env = append(os.Environ(), "MICA_SEEDS=60")
 	out, err := run.CombinedOutput()
 	if err == nil {
 		t.Errorf("NOT FOUND in %v", time.Since(began).Round(time.Second))

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // emptyFlash is as a firmware's package has it, but small.
@@ -121,7 +123,7 @@ func TestDamaged(t *testing.T) {
 func TestTheHostsFirmware(t *testing.T) {
 	flash, err := os.ReadFile("/usr/share/OVMF/OVMF_VARS_4M.ms.fd")
 	if err != nil {
-		t.Skip("ovmf is not installed here")
+		testkit.Skip(t, "needs the package ovmf")
 	}
 	have, err := ReadFlash(flash)
 	if err != nil || !HasPlatformKey(have) {

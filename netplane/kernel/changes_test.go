@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
-	"time"
 
+	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -171,10 +171,7 @@ var changes = []change{
 // TestMatrixAfterChanges makes random changes, and compares wire and model in the whole
 // matrix again and again. MICA_SEED repeats a run, MICA_CHANGES makes a longer one.
 func TestMatrixAfterChanges(t *testing.T) {
-	seed, count := uint64(time.Now().UnixNano()), 200
-	if n, err := strconv.ParseUint(os.Getenv("MICA_SEED"), 10, 64); err == nil {
-		seed = n
-	}
+	seed, count := testkit.Seed(t), 200
 	if n, err := strconv.Atoi(os.Getenv("MICA_CHANGES")); err == nil {
 		count = n
 	}

@@ -21,16 +21,18 @@ import (
 
 const lockPrefixEnv = "MICA_TEST_LOCK_PREFIX"
 
-// TestHoldHostLock is no test: TestHostLock runs it as another process, which takes the lock
-// and never gives it back.
-func TestHoldHostLock(t *testing.T) {
+// TestMain also is the other process of TestHostLock, which takes the lock and never releases it.
+func TestMain(m *testing.M) {
 	prefix := os.Getenv(lockPrefixEnv)
 	if prefix == "" {
-		t.Skip("only for TestHostLock")
+		os.Exit(m.Run())
 	}
-	if _, err := kernel.LockHost(t.Context(), prefix); err != nil {
-		t.Fatal(err)
+	lock, err := kernel.LockHost(context.Background(), prefix)
+	if err != nil {
+		fmt.Println(err)
+		os.Exit(1)
 	}
+	defer lock.Close()
 	fmt.Println("locked")
 	_, _ = io.Copy(io.Discard, os.Stdin) // until the test has ended, in whatever way
 }
@@ -55,7 +57,7 @@ func held(t *testing.T, prefix string) *kernel.InUseError {
 // holdLock has another process take the lock, as a user of this machine.
 func holdLock(t *testing.T, prefix string, uid uint32) *exec.Cmd {
 	t.Helper()
-	other := exec.Command("/proc/self/exe", "-test.run=^TestHoldHostLock$")
+	other := exec.Command("/proc/self/exe", "hold-the-host-lock")
 	other.Dir, other.Env = "/", append(os.Environ(), lockPrefixEnv+"="+prefix)
 	other.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uid, Gid: uid}}
 	_, err := other.StdinPipe()
@@ -75,7 +77,7 @@ func TestHostLock(t *testing.T) {
 	prefix := fmt.Sprintf("mt-lk%x", os.Getpid())
 	other := holdLock(t, prefix, 0)
 	inUse := held(t, prefix)
-	if inUse == nil || inUse.Owner.PID != other.Process.Pid || !strings.Contains(inUse.Error(), "TestHoldHostLock") {
+	if inUse == nil || inUse.Owner.PID != other.Process.Pid || !strings.Contains(inUse.Error(), "hold-the-host-lock") {
 		t.Fatalf("while another process has the lock: %v", inUse)
 	}
 	if o, ok := kernel.HostOwner(prefix); !ok || o.PID != other.Process.Pid {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -106,7 +107,7 @@ func TestTunnelPorts(t *testing.T) {
 // tunnels of ours.
 func TestTunnelsOfOthers(t *testing.T) {
 	if !kernel.ReadsVNI() {
-		t.Skip("the kernel lacks xt_u32")
+		testkit.Skip(t, "needs the kernel module xt_u32")
 	}
 	l := newLab(t)
 	l.stranger.in(func() {

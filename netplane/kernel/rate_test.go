@@ -6,6 +6,8 @@ import (
 	"net"
 	"net/netip"
 	"os/exec"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -64,9 +66,8 @@ func (g *guest) transfer(to *guest, port, n int) float64 {
 	return float64(n) / time.Since(began).Seconds()
 }
 
-// TestRates measures by how much the bounds on one interface slow it down, in either
-// direction, against another bound and against none: ratios, so that a busy machine does
-// not matter as long as it can fill the larger bound.
+// TestRates sends traffic through an interface in both directions. With a limit, all of it passes a token bucket that has the
+// limit's rates and delays packets. The kernel's counters show that without a clock; the throughput is only logged.
 func TestRates(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()
@@ -75,36 +76,61 @@ func TestRates(t *testing.T) {
 	a, b := w.addGuest(v.ID, v.Interfaces[0]), w.addGuest(v.ID, v.Interfaces[1])
 	a.sink(5001)
 	b.sink(5001)
-	bound := func(r plan.Rate) {
-		v.Interfaces[0].Rate = r
-		w.apply()
-	}
-	both := func(n int) (out, in float64) { return a.transfer(b, 5001, n), b.transfer(a, 5001, n) }
-
-	freeOut, freeIn := both(8 << 20)
-	bound(plan.Rate{BaselineMbps: 8})
-	slowOut, slowIn := both(2 << 20)
-	bound(plan.Rate{BaselineMbps: 32})
-	fastOut, fastIn := both(4 << 20)
-	bound(plan.Rate{BaselineMbps: 8, BurstMbps: 32})
-	burstOut, burstIn := both(4 << 20)
-	bound(plan.Rate{})
-	againOut, againIn := both(8 << 20)
+	ns := plan.NamespaceName(w.host.Prefix, v.ID)
+	const size = 2 << 20
 	for _, c := range []struct {
-		what                           string
-		free, slow, fast, burst, again float64
-	}{{"sending", freeOut, slowOut, fastOut, burstOut, againOut}, {"receiving", freeIn, slowIn, fastIn, burstIn, againIn}} {
-		t.Logf("%s, Mbit/s: %.1f without, %.1f at 8, %.1f at 32, %.1f at 8 to 32, %.1f without again", c.what, c.free*8e-6, c.slow*8e-6, c.fast*8e-6, c.burst*8e-6, c.again*8e-6)
-		if r := c.fast / c.slow; r < 2.5 || r > 6 {
-			t.Errorf("%s: four times the rate is %.2f times as fast", c.what, r)
-		}
-		if r := c.burst / c.slow; r < 2.5 || r > 6 {
-			t.Errorf("%s: a burst at four times the rate is %.2f times as fast", c.what, r)
-		}
-		if c.free < 2*c.fast || c.again < 2*c.fast {
-			t.Errorf("%s: without a bound %.0f and %.0f bytes a second, with one %.0f", c.what, c.free, c.again, c.fast)
+		limit plan.Rate
+		want  string // in tc's description of the bucket; empty for no bucket
+	}{
+		{plan.Rate{}, ""},
+		{plan.Rate{BaselineMbps: 8}, ` rate 8Mbit burst \S+ lat `},
+		{plan.Rate{BaselineMbps: 32}, ` rate 32Mbit burst \S+ lat `},
+		{plan.Rate{BaselineMbps: 8, BurstMbps: 32}, ` rate 8Mbit burst \S+ peakrate 32Mbit `},
+		{plan.Rate{}, ""},
+	} {
+		v.Interfaces[0].Rate = c.limit
+		w.apply()
+		for _, way := range []struct {
+			name, device string
+			from, to     *guest
+		}{{"sending", plan.RateName(a.iface.ID), a, b}, {"receiving", plan.TapName(w.host.Prefix, a.iface.ID), b, a}} {
+			before := bucketOf(t, ns, way.device)
+			t.Logf("%+v, %s: %.1f Mbit/s", c.limit, way.name, way.from.transfer(way.to, 5001, size)*8e-6)
+			after := bucketOf(t, ns, way.device)
+			switch {
+			case c.want == "" && after.text != "":
+				t.Errorf("%s without a limit passes %s", way.name, after.text)
+			case c.want == "":
+			case !regexp.MustCompile(c.want).MatchString(after.text):
+				t.Errorf("%+v, %s: the bucket is %q, want %q", c.limit, way.name, after.text, c.want)
+			case after.bytes-before.bytes < size || after.delayed == before.delayed:
+				t.Errorf("%+v, %s: %d of %d bytes passed the bucket, which delayed %d packets",
+					c.limit, way.name, after.bytes-before.bytes, size, after.delayed-before.delayed)
+			}
 		}
 	}
+}
+
+// bucket is a device's token bucket as tc shows it.
+type bucket struct {
+	text           string
+	bytes, delayed int
+}
+
+// bucketOf returns a device's token bucket, or the zero value if it has none.
+func bucketOf(t *testing.T, ns, device string) (b bucket) {
+	t.Helper()
+	out, err := exec.Command("ip", "netns", "exec", ns, "tc", "-s", "qdisc", "show").CombinedOutput()
+	if err != nil {
+		t.Fatalf("tc: %v %s", err, out)
+	}
+	pattern := `(qdisc tbf \S+ dev ` + regexp.QuoteMeta(device) + ` .*)\n Sent (\d+) bytes .* overlimits (\d+)`
+	if m := regexp.MustCompile(pattern).FindStringSubmatch(string(out)); m != nil {
+		b.text = m[1]
+		b.bytes, _ = strconv.Atoi(m[2])
+		b.delayed, _ = strconv.Atoi(m[3])
+	}
+	return b
 }
 
 // Bounds are kept as they are when nothing changed, come back when somebody deletes them,

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -172,7 +173,7 @@ func TestForgedFramesReachNobody(t *testing.T) {
 // place, a guest gets no link.
 func TestNoPortWithoutItsGuard(t *testing.T) {
 	if locks, err := kernel.LocksPorts(); err != nil || !locks {
-		t.Skipf("this kernel locks no ports: %v", err)
+		testkit.Skip(t, fmt.Sprintf("needs a kernel that can lock bridge ports (error: %v)", err))
 	}
 	w := newWorld(t)
 	v := w.open()

@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/netip"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -111,12 +109,7 @@ func draw(v *plan.VPC, r *rand.Rand, public func(int) netip.Addr) string {
 // TestUpdateLeavesNothingForApply: whatever changes, a look at everything finds nothing that
 // Update has not done. Now and then it is broken off by a crash. MICA_SEED repeats a run.
 func TestUpdateLeavesNothingForApply(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
-	if n, err := strconv.ParseUint(os.Getenv("MICA_SEED"), 10, 64); err == nil {
-		seed = n
-	}
-	t.Logf("to run it again: MICA_SEED=%d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := rand.New(rand.NewPCG(testkit.Seed(t), 0))
 	w := newWorld(t)
 	w.pair().InternetGateway = true
 	w.host.Underlay = addr("127.9.0.1")

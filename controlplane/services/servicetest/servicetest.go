@@ -101,12 +101,9 @@ func (c *Cloud) Boto(account, program string, args ...string) {
 // CLI runs a command of the AWS CLI as an account, and returns what it prints.
 func (c *Cloud) CLI(account string, args ...string) string {
 	c.t.Helper()
-	testkit.NeedProgram(c.t, "aws")
-	cmd := exec.Command("aws", args...)
-	cmd.Env = c.env(account)
-	out, err := cmd.CombinedOutput()
+	out, err := testkit.AWS(c.t, c.env(account), args...)
 	if err != nil {
 		c.t.Errorf("aws %s: %v\n%s", strings.Join(args, " "), err, out)
 	}
-	return strings.TrimSpace(string(out))
+	return strings.TrimSpace(out)
 }

@@ -29,6 +29,7 @@ type rig struct {
 	instance string
 	dir      string
 	base     string
+	accel    hypervisor.Accel
 }
 
 // newRig connects to the machine's libvirtd, or to one at another socket.
@@ -54,7 +55,7 @@ func newRig(t *testing.T, opt Options) *rig {
 	if err := os.Chmod(dir, 0o711); err != nil {
 		t.Fatal(err)
 	}
-	r := &rig{Driver: d, instance: ids.New(ids.Instance), dir: dir, base: filepath.Join(dir, "base.qcow2")}
+	r := &rig{accel: hypervisor.Accel(guestimg.Accel(t)), Driver: d, instance: ids.New(ids.Instance), dir: dir, base: filepath.Join(dir, "base.qcow2")}
 	image, err := os.ReadFile(tiny)
 	if err != nil {
 		t.Fatal(err)
@@ -90,7 +91,7 @@ func (r *rig) disk() string { return filepath.Join(r.dir, "root.qcow2") }
 
 func (r *rig) spec(epoch int64) hypervisor.Spec {
 	return hypervisor.Spec{
-		Instance: r.instance, Epoch: epoch, VCPUs: 1, MemoryMiB: 192, Accel: hypervisor.TCG,
+		Instance: r.instance, Epoch: epoch, VCPUs: 1, MemoryMiB: 192, Accel: r.accel,
 		Disks: []hypervisor.Disk{{
 			Path: r.disk(), Format: "qcow2", Serial: "vol0123456789abcdef0",
 			Backing: &hypervisor.Disk{Path: r.base, Format: "qcow2"},

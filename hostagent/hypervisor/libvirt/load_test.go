@@ -84,9 +84,7 @@ func isClosed(c chan struct{}) bool {
 // TestLoad: a guest uses a disk of which nothing is here, is paused while its server is away, has backups made of it, and needs no
 // server when all has come.
 func TestLoad(t *testing.T) {
-	if os.Getenv("MICA_LOADING") == "" {
-		t.Skip("what is still being tried is part of make soak")
-	}
+	testkit.Long(t, testkit.GroupStorage)
 	r := newRig(t, Options{})
 	spec := r.spec(1)
 	path, err := r.DiskSocket(t.Context(), r.instance, "vol-00000000000000001")
