@@ -80,3 +80,22 @@ func TestASlowAppArmorReloadIsNotBlamedOnStorage(t *testing.T) {
 		t.Errorf("another guest's call is slow because %s", why)
 	}
 }
+
+func TestAForgottenGuestLeavesNoAppArmorProfile(t *testing.T) {
+	r := newRig(t, Options{})
+	if err := r.Start(t.Context(), r.spec(1)); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(string(hostProfiles), profileName(r.instance))
+	if _, err := os.Stat(path); err != nil { // this kernel has no AppArmor, so libvirt wrote no profile
+		_, profile := generatedProfile(t, profileName(r.instance))
+		if err := os.WriteFile(path, []byte(profile), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = os.Remove(path) })
+	}
+	r.remove(t)
+	if _, err := os.Stat(path); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("%s was not deleted: %v", path, err)
+	}
+}

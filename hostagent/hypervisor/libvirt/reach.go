@@ -41,7 +41,7 @@ type stuck struct {
 // no further one, except one that kills it.
 func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration, kill bool, call func(*golibvirt.Libvirt) error) error {
 	if err := d.lanes.refuse(instance, kill); err != nil {
-		return err
+		return fmt.Errorf("%w: %s", err, whySlow(instance))
 	}
 	s, err := d.lane(ctx)
 	if err != nil {
@@ -67,7 +67,7 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 		d.lanes.wait(instance, kill, -1)
 		d.tell(instance, "its QEMU answers again, or has ended")
 	}()
-	return fmt.Errorf("%w: the guest's QEMU does not answer; does its storage?", hypervisor.ErrUnavailable)
+	return fmt.Errorf("%w: libvirt has not finished a call for the guest: %s", hypervisor.ErrUnavailable, whySlow(instance))
 }
 
 // lane returns a connection that nobody uses.
@@ -125,10 +125,10 @@ func (l *lanes) refuse(instance string, kill bool) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if s, is := l.stuck[instance]; is && (s.killing || !kill) {
-		return fmt.Errorf("%w: the guest's QEMU has not answered since %s; does its storage?", hypervisor.ErrUnavailable, s.since.Format(time.TimeOnly))
+		return fmt.Errorf("%w: libvirt has not answered since %s for this guest", hypervisor.ErrUnavailable, s.since.Format(time.TimeOnly))
 	}
 	if len(l.stuck) >= maxStuck && !kill {
-		return fmt.Errorf("%w: the QEMUs of %d guests do not answer, and more calls could block libvirtd; does their storage?", hypervisor.ErrUnavailable, len(l.stuck))
+		return fmt.Errorf("%w: calls for %d guests are waiting, and more could block libvirtd", hypervisor.ErrUnavailable, len(l.stuck))
 	}
 	return nil
 }
