@@ -44,7 +44,7 @@ func (c *config) settings(role pki.Role) (json.RawMessage, error) {
 	for _, r := range c.regions {
 		regions = append(regions, r.Name+"="+strings.Join(r.Zones, "+"))
 	}
-	out := map[string]any{"region": regions, "public-pool": c.PublicPool, "public-pool-on-lan": c.PoolOnLAN}
+	out := map[string]any{"region": regions, "public-pool": c.PublicPool, "public-pool-on-lan": c.PoolOnLAN, nestedSetting: c.Nested}
 	if role == pki.RoleServer {
 		if id, secret, err := c.rootKey(); err != nil {
 			return nil, err

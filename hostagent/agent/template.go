@@ -67,15 +67,23 @@ func (t *templates) volume(id string) string {
 	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
 }
 
-func (t *templates) ready(id string) bool {
+// ready reports whether a template is saved, with the machine that the guest of b gets on this host now.
+func (t *templates) ready(id string, b *agentpb.Boot) bool {
 	has, _ := t.a.cfg.Images.HasMemory(t.volume(id), id)
-	return has
+	key, _ := os.ReadFile(t.keyFile(id))
+	return has && string(key) == t.key(b)
+}
+
+func (t *templates) keyFile(id string) string { return filepath.Join(t.dir, id, "hardware") }
+
+func (t *templates) key(b *agentpb.Boot) string {
+	return boot.HardwareKey(t.a.cfg.Hypervisor, t.a.cfg.Accel, b.GetHardware())
 }
 
 // clone makes the root volume of a fast launch as a copy of its template. Without one the volume is made as any other.
 func (t *templates) clone(want *agentpb.Volume) {
 	b := t.a.set.Boot(want.InstanceId)
-	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory) {
+	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory, b) {
 		return
 	}
 	if err := t.a.cfg.Images.Clone(t.volume(b.Memory), want.Id); err != nil {
@@ -95,7 +103,7 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 		status.Failure = "hosts that keep volumes in Ceph have no fast launch"
 	case time.Since(t.failed[id]) < templatePause:
 		return 0, nil
-	case !t.ready(id):
+	case !t.ready(id, want.Guest):
 		failure, err := t.make(ctx, want)
 		if failure != nil || err != nil {
 			if err := errors.Join(err, t.remove(context.WithoutCancel(ctx), id)); err != nil {
@@ -123,6 +131,9 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.origin(ctx, root)); err != nil {
 		return nil, err
 	}
+	if err := os.WriteFile(t.keyFile(id), []byte(t.key(b)), 0o600); err != nil {
+		return nil, err
+	}
 	disk, err := port.disk(ctx, root)
 	if err != nil {
 		return nil, err
@@ -136,7 +147,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	if spec.UEFI, err = port.UEFI(ctx, b); err != nil {
 		return nil, err
 	}
-	if err := cfg.Hypervisor.Start(ctx, spec); err != nil {
+	if err := cfg.Hypervisor.Start(ctx, boot.WithHardware(spec, b.Hardware)); err != nil {
 		return nil, err
 	}
 	if err := cfg.Hypervisor.Signal(ctx, id, 1, hypervisor.Resume); err != nil {

@@ -279,6 +279,9 @@ func (n *Network) Tap(ctx context.Context, nic boot.NIC) (boot.TapState, error) 
 
 // CreateTap implements boot.Network.
 func (n *Network) CreateTap(ctx context.Context, nic boot.NIC) error {
+	if nic.Queues > 1 {
+		return n.kernel.CreateMultiqueueTap(ctx, nic.Tap)
+	}
 	return n.kernel.CreateTap(ctx, nic.Tap)
 }
 
