@@ -25,8 +25,8 @@ var builders = map[string]string{
 
 // BuildImage builds the image name (debian or tiny) from the machine's own package
 // sources into the qcow2 file out, and tells progress what it does. suite is Debian's
-// release, "" the machine's own. It needs the packages that packages.txt lists under
-// images, and for debian what mmdebstrap needs, which is root at best. out appears only
+// release, "" the machine's own. It needs the image tools of packages/demo.txt
+// and packages/test.txt, and for debian what mmdebstrap needs, which is root at best. out appears only
 // when it is whole; cancelling ctx lets the script clean up after itself.
 func BuildImage(ctx context.Context, name, suite, out string, progress io.Writer) error {
 	script, ok := builders[name]

@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/internal/harness"
 
+	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -77,7 +78,7 @@ func raise(t *testing.T, s Spec) *Lab {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	pid := os.Getpid()
-	s.Name, s.Region, s.Accel = "mt"+strconv.FormatInt(int64(pid), 36), "eu-central-1", "tcg"
+	s.Name, s.Region, s.Accel = "mt"+strconv.FormatInt(int64(pid), 36), "eu-central-1", guestimg.Accel(t)
 	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+pid%100, pid/100%128*2))
 	s.Binary = filepath.Join(dir, "mica")
 	if err := harness.Build(t.Context(), s.Binary); err != nil {

@@ -9,7 +9,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/internal/testkit"
@@ -47,9 +46,7 @@ func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kerne
 // TestDifferencesInTheKernel: after any change that is made by itself, a look at everything finds nothing to do.
 func TestDifferencesInTheKernel(t *testing.T) {
 	a, p, k := inKernel(t, 30)
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := rand.New(rand.NewPCG(testkit.Seed(t), 0))
 	alone := 0
 	for range 60 {
 		n := r.IntN(40)
