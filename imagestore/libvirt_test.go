@@ -17,7 +17,7 @@ import (
 
 // domain is as little of a guest as boots: the overlay of an image, both with their
 // formats, and a serial console in a file.
-const domain = `<domain type='qemu'>
+const domain = `<domain type='%[5]s'>
   <name>%[1]s</name>
   <memory unit='MiB'>256</memory>
   <os><type machine='q35'>hvm</type></os>
@@ -42,6 +42,7 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 	if out, err := exec.Command("virsh", "-q", "-c", "qemu:///system", "version").CombinedOutput(); err != nil {
 		testkit.Skip(t, "needs a running libvirtd: "+string(out))
 	}
+	domainType := map[string]string{"kvm": "kvm", "tcg": "qemu"}[guestimg.Accel(t)]
 	// QEMU's user must be able to pass, which a test's own folder does not let it.
 	dir, err := os.MkdirTemp("/var/tmp", "mt-imagestore-")
 	if err != nil {
@@ -76,7 +77,7 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 	name := filepath.Base(dir)
 	console := filepath.Join(dir, "console.log")
 	xml := filepath.Join(dir, "domain.xml")
-	if err := os.WriteFile(xml, fmt.Appendf(nil, domain, name, volume, image.Path, console), 0o600); err != nil {
+	if err := os.WriteFile(xml, fmt.Appendf(nil, domain, name, volume, image.Path, console, domainType), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	virsh := func(args ...string) string {

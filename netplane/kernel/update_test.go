@@ -109,7 +109,8 @@ func draw(v *plan.VPC, r *rand.Rand, public func(int) netip.Addr) string {
 // TestUpdateLeavesNothingForApply: whatever changes, a look at everything finds nothing that
 // Update has not done. Now and then it is broken off by a crash. MICA_SEED repeats a run.
 func TestUpdateLeavesNothingForApply(t *testing.T) {
-	r := rand.New(rand.NewPCG(testkit.Seed(t), 0))
+	seed := testkit.Seed(t)
+	r := rand.New(rand.NewPCG(seed, 0))
 	w := newWorld(t)
 	w.pair().InternetGateway = true
 	w.host.Underlay = addr("127.9.0.1")
