@@ -183,14 +183,10 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	if !regexp.MustCompile(`2,sockets=1,.*cores=1,threads=2`).Match(cmdline) {
 		t.Errorf("the topology is missing in %q", cmdline)
 	}
-	const multiqueue = "cut -c23 /sys/class/net/%s/device/features" // VIRTIO_NET_F_MQ is bit 22
 	says("grep -c -w -e svm -e vmx /proc/cpuinfo", "0")
-	says(fmt.Sprintf(multiqueue, "eth0"), "1")
+	says("cut -c23 /sys/class/net/eth0/device/features", "1") // VIRTIO_NET_F_MQ is bit 22
 	reaches("192.0.2.2", "192.0.2.1")
 
-	second := newNIC(2)
-	must(r.Plug(ctx, s.Instance, 1, second, hypervisor.Up))
-	says(fmt.Sprintf(multiqueue, "eth1"), "1")
 	newDisk := r.newDisk()
 	disk := newDisk(t)
 	must(r.Plug(ctx, s.Instance, 1, disk, hypervisor.Up))
@@ -210,7 +206,7 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	r.remove(t)
 	must(os.Truncate(s.ConsoleLog, 0))
 	r.ioThreadsSince = ioThreadsSince
-	s.Epoch, s.NICs = 2, []hypervisor.NIC{newNIC(1), newNIC(2)}
+	s.Epoch, s.NICs = 2, []hypervisor.NIC{newNIC(1)}
 	must(r.Restore(ctx, s, &memory))
 	resume("198.51.100.1")
 	reaches("198.51.100.2", "198.51.100.1")
@@ -227,4 +223,9 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	b.shows(views[1], "last", 0, 1<<30)
 	b.end("one", true)
 	says("head -c4 /dev/vdb", "last")
+
+	// This comes last, because the guest's messages about the interface would interrupt the echo of commands.
+	// QEMU can only open the multiqueue tap if the device has several queues.
+	must(r.Plug(ctx, s.Instance, 2, newNIC(2), hypervisor.Up))
+	testkit.Wait(t, time.Minute, "the guest to see the interface", func() bool { return strings.Contains(r.log(t), "plugged eth1") })
 }
