@@ -68,17 +68,17 @@ func released(t *testing.T, commit string) string {
 // would write. Nobody goes down, nothing is lost, and guests stay. The old program can come back
 // until the operator says that the upgrade is finished; then it says why it cannot.
 func TestUpgrade(t *testing.T) {
-	for _, commit := range releases {
+	for i, commit := range releases {
 		t.Run(commit, func(t *testing.T) {
-			if commit != releases[len(releases)-1] {
+			if i < len(releases)-1 {
 				testkit.Long(t, testkit.GroupUpgrade)
 			}
-			upgradeFrom(t, released(t, commit))
+			upgradeFrom(t, released(t, commit), i+1)
 		})
 	}
 }
 
-func upgradeFrom(t *testing.T, old string) {
+func upgradeFrom(t *testing.T, old string, schema int) {
 	today, err := harness.Shared()
 	if err != nil {
 		t.Fatal(err)
@@ -86,10 +86,12 @@ func upgradeFrom(t *testing.T, old string) {
 	c := startWith(t, old, 3, 2)
 	first := c.launch()
 	l := c.load(4)
+	image := func(by *Process) string {
+		return strings.Split(strings.Split(by.Must("DescribeImages"), "<imageId>")[1], "<")[0]
+	}
 	launch := func(by *Process, token string) string {
 		t.Helper()
-		ami := strings.Split(strings.Split(by.Must("DescribeImages"), "<imageId>")[1], "<")[0]
-		id := instances(t, by.Must("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", token))[0]
+		id := instances(t, by.Must("RunInstances", "ImageId", image(by), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", token))[0]
 		c.running(id)
 		return id
 	}
@@ -144,11 +146,25 @@ func upgradeFrom(t *testing.T, old string) {
 		out, err := back.CLI("cluster", "upgrade")
 		return err == nil && strings.Contains(out, "can come back until")
 	})
+	// Older servers would drop CPU options, so they are refused while those servers can come back.
+	withOptions := []string{"ImageId", image(back), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
+		"CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCore", "1"}
+	if schema < 6 {
+		var f *Failure
+		testkit.Wait(t, patience, "a definite answer", func() bool {
+			_, f = back.Call(t.Context(), "RunInstances", withOptions...)
+			return f == nil || f.Certain() || strings.Contains(f.Text, "upgraded first")
+		})
+		if f == nil || !strings.Contains(f.Text, "upgraded first") {
+			t.Errorf("a launch with CPU options before the upgrade is finished: %v", f)
+		}
+	}
 	testkit.Wait(t, patience, "the upgrade to be finished", func() bool {
 		out, err := back.CLI("cluster", "upgrade", "--finish")
 		return err == nil && strings.Contains(out, "finished: schema")
 	})
 	ids = append(ids, launch(c.Servers[0], "after"))
+	c.running(instances(t, back.Must("RunInstances", withOptions...))[0])
 	l.passes(20)
 	l.check()
 	swap(back, old)

@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"encoding/json"
+	"os/exec"
 	"strings"
 	"testing"
 )
@@ -11,7 +13,12 @@ func TestMain(m *testing.M) { Main(m) }
 func TestAWSCLIFirstSteps(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	var who struct{ Account, Arn string }
-	m.MustAWS(&who, "sts", "get-caller-identity")
+	// The other commands go to a preloaded CLI. This one starts the program.
+	program := exec.Command("/usr/bin/aws", "--endpoint-url", "http://"+m.HTTP, "--output", "json", "sts", "get-caller-identity")
+	program.Env = m.Env()
+	if out, err := program.Output(); err != nil || json.Unmarshal(out, &who) != nil {
+		t.Fatalf("aws sts get-caller-identity: %v\n%s", err, out)
+	}
 	if who.Account != Account || who.Arn != "arn:aws:iam::"+Account+":root" {
 		t.Errorf("caller: %+v", who)
 	}
