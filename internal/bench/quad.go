@@ -8,14 +8,17 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// The guests of the "4 vCPUs" benches, on both sides.
+// quadVCPUs is the size of the guests that are compared with a tuned QEMU. It is four, except on a machine with fewer
+// processors: Mica places no guest with more than two vCPUs there. The names of the benches contain the number.
+var quadVCPUs = pick(runtime.NumCPU() < 4, 2, 4)
+
 const (
-	quadVCPUs     = 4
 	quadMemoryMiB = 1024
 	// The root volume has the highest limits that a volume can have, so that they hide as little as possible.
 	quadDiskGiB, quadIOPS, quadMiBPerSecond = 256, 256_000, 4000
@@ -42,7 +45,7 @@ func (g loadGuest) load(arguments string) (time.Duration, error) {
 	return took, nil
 }
 
-// quadTCP compares the throughput of four TCP connections from one guest to another guest on the same host, in MiB/s.
+// quadTCP compares the throughput of one TCP connection per vCPU between two guests on the same host, in MiB/s.
 func quadTCP(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 	err = withQuadGuests(ctx, 2, func(mica, tuned []loadGuest) error {
 		for _, receiver := range []loadGuest{mica[1], tuned[1]} {
