@@ -163,6 +163,10 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 		return took, errCPUTime
 	case probing.Err() != nil:
 		return took, fmt.Errorf("%w: the probe was stopped after %v", ErrTooSlow, limit)
+	case exited && mode == KVM && exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL:
+		// The kernel enforces the CPU limit by clock ticks. In a busy virtual machine these add up to much more than the
+		// CPU time that it reports. Load explains that, so this is not errCPUTime.
+		return took, fmt.Errorf("%w: the probe was killed after %v", ErrTooSlow, took.Round(time.Millisecond))
 	case err == nil:
 		return took, errors.New("QEMU ended without running the probe")
 	}
