@@ -21,18 +21,16 @@ func (d *Driver) diskSocket(instance, volume string) string {
 	return fmt.Sprintf("%s/%s.tunnelmigrate.dest.%s", migrateDir, volume, DomainName(d.opt.Prefix, instance))
 }
 
-// DiskSocket implements hypervisor.Loader.
+// DiskSocket implements hypervisor.Loader. The agent calls it every second for each loading volume, so it must be cheap.
 func (d *Driver) DiskSocket(ctx context.Context, instance, volume string) (string, error) {
 	if err := os.MkdirAll(migrateDir, 0o700); err != nil {
 		return "", err
 	}
-	path := d.diskSocket(instance, volume)
-	s, err := d.own(ctx)
+	uid, gid, err := d.rememberedUser(ctx)
 	if err != nil {
 		return "", err
 	}
-	defer s.conn.Close()
-	return path, d.lend(ctx, s, hypervisor.Route{Memory: path})
+	return d.diskSocket(instance, volume), os.Chown(migrateDir, uid, gid)
 }
 
 // Load implements hypervisor.Loader, by libvirt's block pull. The definition of the guest that runs loses the server at its end.

@@ -17,13 +17,19 @@ var _ hypervisor.Grouped = (*Driver)(nil)
 // groups remembers a connection's answer: libvirtd reads its settings when it starts, and
 // takes a while to put all of its capabilities together.
 type groups struct {
-	mu  sync.Mutex
-	of  *golibvirt.Libvirt
-	gid int
+	mu       sync.Mutex
+	of       *golibvirt.Libvirt
+	uid, gid int
 }
 
 // Group implements hypervisor.Grouped.
 func (d *Driver) Group(ctx context.Context) (gid int, err error) {
+	_, gid, err = d.rememberedUser(ctx)
+	return gid, err
+}
+
+// rememberedUser returns the user and group of QEMU. It asks libvirtd once for each connection.
+func (d *Driver) rememberedUser(ctx context.Context) (uid, gid int, err error) {
 	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		d.groups.mu.Lock()
 		defer d.groups.mu.Unlock()
@@ -32,15 +38,15 @@ func (d *Driver) Group(ctx context.Context) (gid int, err error) {
 			if err != nil {
 				return err
 			}
-			if _, gid, err = userOf(text); err != nil {
+			if uid, gid, err = userOf(text); err != nil {
 				return err
 			}
-			d.groups.of, d.groups.gid = l, gid
+			d.groups.of, d.groups.uid, d.groups.gid = l, uid, gid
 		}
-		gid = d.groups.gid
+		uid, gid = d.groups.uid, d.groups.gid
 		return nil
 	})
-	return gid, err
+	return uid, gid, err
 }
 
 // qemuUser asks libvirt as whom it runs QEMU.
