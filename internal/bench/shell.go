@@ -42,7 +42,7 @@ func shell(ctx context.Context, address, command string) (string, error) {
 func send(ctx context.Context, to string, data []byte) (string, error) {
 	dialer := &net.Dialer{Timeout: 10 * time.Second}
 	c, err := dialer.DialContext(ctx, "tcp", to)
-	for end := time.Now().Add(time.Minute); err != nil && time.Now().Before(end); {
+	for end := time.Now().Add(time.Minute); err != nil && ctx.Err() == nil && time.Now().Before(end); {
 		time.Sleep(100 * time.Millisecond)
 		c, err = dialer.DialContext(ctx, "tcp", to)
 	}
