@@ -97,7 +97,8 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
-	"CreateNatGateway": "eight addresses",
+	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",
+	"CreateNatGateway":                            "eight addresses",
 	"ReplaceImageCriteriaInAllowedImagesSettings": "ten criteria",
 	"AddTagsToCertificate":                        "50 tags", "ImportCertificate": "50 tags", "RemoveTagsFromCertificate": "50 tags", "CreateOrUpdateTags": "50 tags",
 	"AttachInstances": "50 instances", "DetachInstances": "50 instances", "EnterStandby": "50 instances", "ExitStandby": "50 instances", "SetInstanceProtection": "50 instances",

@@ -83,7 +83,7 @@ func (h *host) file(name string) string { return filepath.Join(h.dir, name+".qco
 
 // restart is a new agent on the same host.
 func (h *host) restart() {
-	h.exec = &Executor{Hypervisor: h.hyp, Volumes: h, Network: h, DataDir: h.dir, RunDir: h.dir, Accel: hypervisor.Accel(guestimg.Accel(t))}
+	h.exec = &Executor{Hypervisor: h.hyp, Volumes: h, Network: h, DataDir: h.dir, RunDir: h.dir, Accel: hypervisor.Accel(guestimg.Accel(h.t))}
 }
 
 func (h *host) sh(name string, args ...string) string {

@@ -2,6 +2,9 @@ package guestimg
 
 import (
 	"context"
+	"fmt"
+	"os"
+	"path/filepath"
 	"sync"
 	"testing"
 
@@ -10,7 +13,9 @@ import (
 )
 
 var measured = sync.OnceValues(func() (accel.Result, error) {
-	return accel.Measure(context.Background(), "qemu-system-x86_64", accel.Auto)
+	// Finding that KVM is too slow takes seconds, so test processes share the result.
+	file := filepath.Join(os.TempDir(), fmt.Sprint("mica-test-accel-", os.Geteuid()))
+	return accel.Cached(context.Background(), file, "", accel.Auto)
 })
 
 // Accel returns the acceleration for a test's guests: "kvm" where KVM works, otherwise "tcg". It also marks the test as

@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -147,9 +148,14 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	if err := cmd.Start(); err != nil {
 		return 0, cmp.Or(context.Cause(ctx), err)
 	}
-	if mode == KVM { // the kernel kills QEMU at this limit; if it cannot be set, the wall time still bounds the probe
-		seconds := uint64(Limit / time.Second)
-		_ = unix.Prlimit(cmd.Process.Pid, unix.RLIMIT_CPU, &unix.Rlimit{Cur: seconds, Max: seconds}, nil)
+	var usedUp atomic.Bool
+	if mode == KVM {
+		go func() {
+			if waitForCPUTime(probing, cmd.Process.Pid, Limit) {
+				usedUp.Store(true)
+				cancel()
+			}
+		}()
 	}
 	err = cmd.Wait()
 	took := time.Since(begin)
@@ -159,18 +165,37 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 		return took, context.Cause(ctx)
 	case exited && exit.ExitCode() == exitStatus:
 		return took, nil
-	case exited && mode == KVM && exit.UserTime()+exit.SystemTime() >= Limit*9/10: // the kernel's two counts differ slightly
+	case usedUp.Load():
 		return took, errCPUTime
 	case probing.Err() != nil:
 		return took, fmt.Errorf("%w: the probe was stopped after %v", ErrTooSlow, limit)
 	case exited && mode == KVM && exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL:
-		// The kernel enforces the CPU limit by clock ticks. In a busy virtual machine these add up to much more than the
-		// CPU time that it reports. Load explains that, so this is not errCPUTime.
+		// The host may be short of memory. That says nothing about KVM.
 		return took, fmt.Errorf("%w: the probe was killed after %v", ErrTooSlow, took.Round(time.Millisecond))
 	case err == nil:
 		return took, errors.New("QEMU ended without running the probe")
 	}
 	return took, fmt.Errorf("%s: %w: %s", qemu, err, strings.Join(strings.Fields(stderr.String()), " "))
+}
+
+// waitForCPUTime returns true when a process has used limit of CPU time, and false if the process or ctx ends first.
+// RLIMIT_CPU is no substitute: it counts clock ticks, which in a busy virtual machine add up to much more than the CPU time.
+func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
+	clock := int32(^pid<<3 | 2) // the ID that clock_getcpuclockid(3) returns
+	for {
+		var used unix.Timespec
+		if unix.ClockGettime(clock, &used) != nil {
+			return false
+		}
+		if time.Duration(used.Nano()) >= limit {
+			return true
+		}
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
 }
 
 // cache is a result that took long to find, and what it holds for.

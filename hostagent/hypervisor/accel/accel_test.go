@@ -80,7 +80,7 @@ func TestMeasure(t *testing.T) {
 		{"hardware, demanded", fast, KVM, KVM, nil, "ran the probe in"},
 		{"slow", slow, Auto, TCG, nil, "too slow"},
 		{"slow, demanded", slow, KVM, KVM, nil, "slow"},
-		{"killed at the CPU limit, demanded", stub(t, "kill -KILL $$"), KVM, KVM, nil, "was killed"},
+		{"killed, demanded", stub(t, "kill -KILL $$"), KVM, KVM, nil, "was killed"},
 		{"broken", broken, Auto, TCG, nil, "no kvm"},
 		{"broken, demanded", broken, KVM, "", ErrUnusable, ""},
 		{"not wanted", broken, TCG, TCG, nil, "asked for"},
