@@ -3,8 +3,8 @@
 GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 PACKAGES    ?= ./...
-# Packages tested at once. Guests run under emulation where there is no KVM: more at once only makes each slower.
-TEST_P      ?= 2
+# Packages tested at once. The cluster tests mostly wait, so three keep two cores busy; more only slow emulated guests down.
+TEST_P      ?= 3
 TEST_FLAGS  ?=
 TESTRUN      = $(GO) run ./internal/testrun -p $(TEST_P) -flags "$(TEST_FLAGS)"
 VERSION     ?= $(shell deploy/version.sh)

@@ -105,6 +105,7 @@ func files(t *testing.T, dir string) string {
 // TestHandDeletedThings: a domain that somebody removes ends its instance with a reason;
 // a network that somebody takes apart is put back.
 func TestHandDeletedThings(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	m := real(t, "del")
 	ami := m.ImportTiny()
 	group := m.Group("web", TCP(80))

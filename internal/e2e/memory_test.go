@@ -74,6 +74,7 @@ func TestHibernation(t *testing.T) {
 
 // An instance store lasts over a reboot, is empty after a start, and takes no room while the instance is stopped.
 func TestInstanceStore(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
 	types := filepath.Join(t.TempDir(), "types.yaml")
 	if err := os.WriteFile(types, []byte("types: [{name: d1.tiny, vcpus: 1, memory_mib: 256, instance_store: {disks: 2, size_gb: 1}}]"), 0o600); err != nil {
 		t.Fatal(err)

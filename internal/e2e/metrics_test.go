@@ -74,6 +74,7 @@ cw.put_metric_alarm(AlarmName="busy", Namespace="AWS/EC2", MetricName="CPUUtiliz
 
 // TestGuestsInLogGroups: a real guest's console and flows reach the groups that their account has made for them.
 func TestGuestsInLogGroups(t *testing.T) {
+	testkit.Long(t, testkit.GroupScaling)
 	m := real(t, "lgr")
 	m.Python(watching + `
 for name in ("/mica/console", "flows"): logs.create_log_group(logGroupName=name)

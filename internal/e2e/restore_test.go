@@ -11,6 +11,7 @@ import (
 // TestRootComesBack: what a guest wrote to its root and then overwrote is there again when the root is replaced from a snapshot,
 // and in a copy of that snapshot that went to another region and back.
 func TestRootComesBack(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
 	const elsewhere = "us-west-2"
 	m := real(t, "rcb", "--region", elsewhere)
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--block-device-mappings", "DeviceName=/dev/xvda,Ebs={VolumeSize=2}")

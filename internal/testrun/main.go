@@ -29,7 +29,7 @@ func main() {
 
 func run(args []string) error {
 	flags := flag.NewFlagSet("testrun", flag.ContinueOnError)
-	parallel := flags.Int("p", 2, "packages to test at once")
+	parallel := flags.Int("p", 3, "packages to test at once")
 	goFlags := flags.String("flags", "", "more flags for go test")
 	deadline := flags.Int64("deadline", time.Now().Add(time.Hour).Unix(), "ci: when the run should have ended, in Unix time")
 	if err := flags.Parse(args); err != nil {
