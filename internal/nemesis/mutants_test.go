@@ -2,13 +2,18 @@ package nemesis
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -67,62 +72,121 @@ var mutants = []mutant{
 // -run TestMutants/NAME selects one.
 func TestMutants(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
-	root, err := filepath.Abs("../..")
-	if err != nil {
-		t.Fatal(err)
+	binary := buildMutants(t)
+	run := func(selected string, env ...string) ([]byte, error) {
+		cmd := exec.Command(binary, "-test.failfast", "-test.run", "TestSeeds|TestScenarios", "-test.timeout", "10m")
+		cmd.Env = append(append(os.Environ(), "MICA_MUTANT="+selected), env...)
+		return cmd.CombinedOutput()
+	}
+	if out, err := run("", "MICA_SEEDS=2"); err != nil {
+		t.Fatalf("the tests fail without a mistake, so a failure would prove nothing: %v\n%s", err, out)
 	}
 	for _, m := range mutants {
-		t.Run(m.name, func(t *testing.T) { m.run(t, root) })
+		t.Run(m.name, func(t *testing.T) {
+			out, err := run(m.name, "MICA_SEEDS=60")
+			if err == nil {
+				t.Fatal("the mistake was not found")
+			}
+			t.Logf("found: %.300s", violation.FindString(string(out)))
+		})
 	}
 }
 
 // TestMutantsStillApply fails as soon as code that a mutant changes is moved or rewritten.
 func TestMutantsStillApply(t *testing.T) {
 	for _, m := range mutants {
-		t.Run(m.name, func(t *testing.T) { m.applied(t, "../..") })
+		t.Run(m.name, func(t *testing.T) { m.branch(t) })
 	}
 }
 
-// applied returns the text of the mutant's file with the mistake in it.
-func (m mutant) applied(t *testing.T, root string) string {
-	whole, err := os.ReadFile(filepath.Join(root, m.file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := strings.Count(string(whole), m.old); n != 1 {
-		t.Fatalf("%s has %q %d times: update the mutant", m.file, m.old, n)
-	}
-	return strings.Replace(string(whole), m.old, m.with, 1)
-}
-
-// violation is how the harness tells of one.
+// violation matches the harness's report of a fault.
 var violation = regexp.MustCompile(`seed \d+ at [^:]+: .*|panic: .*|line \d+, .*|more than .*`)
 
-func (m mutant) run(t *testing.T, root string) {
-	file := filepath.Join(root, m.file)
-	dir := t.TempDir()
-	changed, overlay := filepath.Join(dir, "changed.go"), filepath.Join(dir, "overlay.json")
-	text, err := json.Marshal(map[string]any{"Replace": map[string]string{file: changed}})
+// source returns the path and the text of a file of the product.
+func source(t *testing.T, file string) (path, text string) {
+	t.Helper()
+	path = testkit.RepositoryFile(t, file)
+	b, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, content := range map[string]string{changed: m.applied(t, root), overlay: string(text)} {
-		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+	return path, string(b)
+}
+
+// A branch is a statement to insert at the start of a function. If its mutant is selected, it runs a copy of the function's
+// body that has the mistake, and returns.
+type branch struct {
+	pkg    string
+	offset int
+	code   string
+}
+
+func (m mutant) branch(t *testing.T) branch {
+	t.Helper()
+	_, text := source(t, m.file)
+	if n := strings.Count(text, m.old); n != 1 {
+		t.Fatalf("%s has %q %d times: update the mutant", m.file, m.old, n)
+	}
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, m.file, text, parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	offset := func(p token.Pos) int { return files.Position(p).Offset }
+	textOf := func(n ast.Node) string { return text[offset(n.Pos()):offset(n.End())] }
+	for _, decl := range file.Decls {
+		fn, ok := decl.(*ast.FuncDecl)
+		if !ok || !strings.Contains(textOf(fn.Body), m.old) {
+			continue
+		}
+		body := strings.Replace(textOf(fn.Body), m.old, m.with, 1)
+		call := "func() " + body + "(); return"
+		if fn.Type.Results != nil {
+			call = "return func() " + textOf(fn.Type.Results) + body + "()"
+		}
+		return branch{file.Name.Name, offset(fn.Body.Lbrace) + 1, fmt.Sprintf("if selectedMutant == %q { %s };", m.name, call)}
+	}
+	t.Fatalf("%q is not inside a function of %s", m.old, m.file)
+	return branch{}
+}
+
+// buildMutants compiles this package's tests with the branches of all mutants. MICA_MUTANT selects one when the binary starts.
+// Compiling each mutant separately would rebuild most of the product every time.
+func buildMutants(t *testing.T) (binary string) {
+	dir, replace := t.TempDir(), map[string]string{}
+	write := func(content string) string {
+		f, err := os.CreateTemp(dir, "")
+		if err == nil {
+			_, err = f.WriteString(content)
+			err = errors.Join(err, f.Close())
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
+		return f.Name()
 	}
-	binary := filepath.Join(dir, "mutant.test")
-	build := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", binary, ".")
+	byFile := map[string][]branch{}
+	for _, m := range mutants {
+		byFile[m.file] = append(byFile[m.file], m.branch(t))
+	}
+	for file, branches := range byFile {
+		path, text := source(t, file)
+		slices.SortFunc(branches, func(a, b branch) int { return b.offset - a.offset })
+		for _, b := range branches {
+			text = text[:b.offset] + b.code + text[b.offset:]
+		}
+		replace[path] = write(text)
+		replace[filepath.Join(filepath.Dir(path), "selected_mutant.go")] = write(
+			"package " + branches[0].pkg + `; import "os"; var selectedMutant = os.Getenv("MICA_MUTANT")`)
+	}
+	overlay, err := json.Marshal(map[string]any{"Replace": replace})
+	if err != nil {
+		t.Fatal(err)
+	}
+	binary = filepath.Join(dir, "mutants.test")
+	build := exec.Command("go", "test", "-c", "-vet=off", "-overlay", write(string(overlay)), "-o", binary, ".")
 	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("it does not compile: %v\n%s", err, out)
+		t.Fatalf("the mutants do not compile: %v\n%s", err, out)
 	}
-	began := time.Now()
-	run := exec.Command(binary, "-test.failfast", "-test.run", "TestSeeds|TestScenarios", "-test.timeout", "10m")
-	run.Env = append(os.Environ(), "MICA_SEEDS=60")
-	out, err := run.CombinedOutput()
-	if err == nil {
-		t.Errorf("NOT FOUND in %v", time.Since(began).Round(time.Second))
-		return
-	}
-	t.Logf("found in %v: %.300s", time.Since(began).Round(time.Second), violation.FindString(string(out)))
+	return binary
 }

@@ -46,8 +46,8 @@ var groups = []group{
 		covers: []string{"hostagent/boot", "hostagent/hypervisor", "hostagent/hostnet", "netplane", "imagestore"},
 	},
 	{
-		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 35,
-		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "hostagent/doctor", "hostagent/hypervisor"},
+		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 22,
+		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "deploy/build-host-image.sh", "hostagent/systemd", "hostagent/doctor", "hostagent/hypervisor"},
 	},
 	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network", minutes: 20,
