@@ -3,7 +3,7 @@
 # busybox initramfs, in seconds even under TCG. For tests: it speaks DHCP and IMDSv2, runs `#!` user data, answers on
 # TCP, powers off on ACPI, and says what it does on ttyS0 in lines that start with "MICA-TINY: ".
 #
-#   deploy/build-tiny-guest.sh OUT.qcow2       needs what deploy/packages.txt lists, and no root
+#   deploy/build-tiny-guest.sh OUT.qcow2       needs what deploy/packages/demo.txt and test.txt list, and no root
 #
 # The kernel is the machine's own when linux-image-cloud-amd64 is installed, else the package is downloaded (not
 # installed) from the machine's own apt sources.

@@ -5,10 +5,8 @@ package guestimg
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -50,7 +48,7 @@ func need(t testing.TB, build func() (string, error)) string {
 }
 
 func cached(name string) (string, error) {
-	script, err := find("deploy/cached-guest.sh")
+	script, err := testkit.RepositoryFile("deploy/cached-guest.sh")
 	if err != nil {
 		return "", err
 	}
@@ -62,23 +60,6 @@ func cached(name string) (string, error) {
 		return "", &buildError{name: name, output: stderr.String(), err: err}
 	}
 	return strings.TrimSpace(stdout.String()), nil
-}
-
-// find looks for a file of this repository in the folders above the test's own.
-func find(name string) (string, error) {
-	dir, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	for at := dir; ; at = filepath.Dir(at) {
-		path := filepath.Join(at, name)
-		if _, err := os.Stat(path); err == nil {
-			return path, nil
-		}
-		if at == filepath.Dir(at) {
-			return "", fmt.Errorf("%s is in no folder above %s", name, dir)
-		}
-	}
 }
 
 // buildError carries what the script said: without it the exit status says nothing.

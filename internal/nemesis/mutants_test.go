@@ -105,7 +105,10 @@ var violation = regexp.MustCompile(`seed \d+ at [^:]+: .*|panic: .*|line \d+, .*
 // source returns the path and the text of a file of the product.
 func source(t *testing.T, file string) (path, text string) {
 	t.Helper()
-	path = testkit.RepositoryFile(t, file)
+	path, err := testkit.RepositoryFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
 	b, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)

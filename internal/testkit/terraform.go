@@ -21,7 +21,11 @@ type Terraform struct {
 // it several times, and that is most of what they cost. A test downloads nothing.
 func NewTerraform(t testing.TB, dir string, env []string) *Terraform {
 	t.Helper()
-	found, err := exec.Command(RepositoryFile(t, "deploy/install-terraform.sh"), "-n").Output()
+	script, err := RepositoryFile("deploy/install-terraform.sh")
+	if err != nil {
+		t.Fatal(err)
+	}
+	found, err := exec.Command(script, "-n").Output()
 	if err != nil {
 		Skip(t, "needs Terraform or OpenTofu, and the AWS provider: deploy/install-terraform.sh")
 	}

@@ -3,6 +3,7 @@
 package testkit
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -56,19 +57,19 @@ func NeedProgram(t testing.TB, names ...string) {
 }
 
 // RepositoryFile returns the path of a file of this repository, which it looks for above the test's own folder.
-func RepositoryFile(t testing.TB, name string) string {
-	t.Helper()
+func RepositoryFile(name string) (string, error) {
 	dir, err := os.Getwd()
-	for ; err == nil; dir = filepath.Dir(dir) {
-		if path := filepath.Join(dir, name); present(path) {
-			return path
+	if err != nil {
+		return "", err
+	}
+	for at := dir; ; at = filepath.Dir(at) {
+		if path := filepath.Join(at, name); present(path) {
+			return path, nil
 		}
-		if dir == filepath.Dir(dir) {
-			err = os.ErrNotExist
+		if at == filepath.Dir(at) {
+			return "", fmt.Errorf("%s is in no folder above %s", name, dir)
 		}
 	}
-	t.Fatalf("looking for %s: %v", name, err)
-	return ""
 }
 
 // Seed returns the seed for a test's random choices, and logs it. It is MICA_SEED if that is set, otherwise the seed that
