@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -38,6 +39,7 @@ func TestHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, qemu, "qemu-img", "mmdebstrap", "mke2fs", "dpkg-deb")
+	guestimg.Accel(t) // marks it as a real-guest test
 	h := openHost(t)
 	for _, step := range []struct {
 		name string
