@@ -1,6 +1,7 @@
 package nemesis
 
 import (
+	"bufio"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -73,23 +74,46 @@ var mutants = []mutant{
 func TestMutants(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	binary := buildMutants(t)
-	run := func(selected string, env ...string) ([]byte, error) {
-		cmd := exec.Command(binary, "-test.failfast", "-test.run", "TestSeeds|TestScenarios", "-test.timeout", "10m")
-		cmd.Env = append(append(os.Environ(), "MICA_MUTANT="+selected), env...)
-		return cmd.CombinedOutput()
-	}
-	if out, err := run("", "MICA_SEEDS=2"); err != nil {
-		t.Fatalf("the tests fail without a mistake, so a failure would prove nothing: %v\n%s", err, out)
+	if found := firstViolation(t, binary, "", 2); found != "" {
+		t.Fatalf("the tests fail without a mistake, so a failure would prove nothing: %s", found)
 	}
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
-			out, err := run(m.name, "MICA_SEEDS=60")
-			if err == nil {
+			found := firstViolation(t, binary, m.name, 60)
+			if found == "" {
 				t.Fatal("the mistake was not found")
 			}
-			t.Logf("found: %.300s", violation.FindString(string(out)))
+			t.Logf("found: %.300s", found)
 		})
 	}
+}
+
+// firstViolation runs the scenarios and seeds with a mutant, and returns the first fault that they report, or "". It does not
+// wait for the failing test to end: porcupine can search a wrong history for hours, and its timeout uses the simulated clock.
+func firstViolation(t *testing.T, binary, selected string, seeds int) string {
+	t.Helper()
+	cmd := exec.Command(binary, "-test.v", "-test.run", "TestSeeds|TestScenarios", "-test.timeout", "10m")
+	cmd.Env = append(os.Environ(), "MICA_MUTANT="+selected, fmt.Sprint("MICA_SEEDS=", seeds), "TMPDIR="+t.TempDir())
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		cmd.Stderr = cmd.Stdout
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	found, lines := "", bufio.NewScanner(out)
+	lines.Buffer(nil, 1<<26)
+	for found == "" && lines.Scan() {
+		found = violation.FindString(lines.Text())
+	}
+	if found != "" {
+		_ = cmd.Process.Kill()
+	}
+	if err := cmd.Wait(); found == "" && err != nil || strings.Contains(found, "test timed out") {
+		t.Fatalf("the tests ended without a result: %v %s", err, found)
+	}
+	return found
 }
 
 // TestMutantsStillApply fails as soon as code that a mutant changes is moved or rewritten.
@@ -100,7 +124,7 @@ func TestMutantsStillApply(t *testing.T) {
 }
 
 // violation matches the harness's report of a fault.
-var violation = regexp.MustCompile(`seed \d+ at [^:]+: .*|panic: .*|line \d+, .*|more than .*`)
+var violation = regexp.MustCompile(`seed \d+ at [^:]+: .*|panic: .*|line \d+, .*|more than .*|--- FAIL: .*`)
 
 // source returns the path and the text of a file of the product.
 func source(t *testing.T, file string) (path, text string) {
