@@ -49,7 +49,9 @@ func Recover(tx *store.Tx, id string, policy schedule.Policy, fenced func(host s
 	if was == nil {
 		return nil
 	}
-	place, _ := schedule.Place(View(tx, i.Region, policy), shelter(tx, i, old, was))
+	request := shelter(tx, i, old, was)
+	request.Hosts = slices.DeleteFunc(request.Hosts, fenced) // with a short lease, a fenced host is not marked as down yet
+	place, _ := schedule.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
 		return nil
 	}

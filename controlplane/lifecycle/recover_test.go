@@ -45,6 +45,21 @@ func (w *world) recover(fenced bool) *model.Boot {
 	return Boot(w.view(), w.instance("i"))
 }
 
+// A host can be fenced before it is marked as down. It must not get the instance's next boot.
+func TestRecoverAvoidsFencedHosts(t *testing.T) {
+	w := shared(t, nil)
+	recoverFrom := func(fenced func(host string) bool) *model.Boot {
+		w.update(func(tx *store.Tx) error { return Recover(tx, "i", schedule.Policy{}, fenced) })
+		return Boot(w.view(), w.instance("i"))
+	}
+	if b := recoverFrom(func(string) bool { return true }); b.Epoch != 1 {
+		t.Fatalf("all hosts are fenced, and boot %d is on %s", b.Epoch, b.Host)
+	}
+	if b := recoverFrom(func(host string) bool { return host == "host-1" }); b.Epoch != 2 || b.Host == "host-1" {
+		t.Errorf("boot %d is on %s", b.Epoch, b.Host)
+	}
+}
+
 // TestRecover: the instance gets its next epoch on the host that has its storage, and
 // keeps its address; the old host is asked to release the old one.
 func TestRecover(t *testing.T) {
