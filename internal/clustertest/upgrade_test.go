@@ -153,9 +153,9 @@ func upgradeFrom(t *testing.T, old string, schema int) {
 		var f *Failure
 		testkit.Wait(t, patience, "a definite answer", func() bool {
 			_, f = back.Call(t.Context(), "RunInstances", withOptions...)
-			return f == nil || f.Certain() || strings.Contains(f.Text, "upgraded first")
+			return f == nil || f.Certain()
 		})
-		if f == nil || !strings.Contains(f.Text, "upgraded first") {
+		if f == nil || f.Code != "UnsupportedOperation" {
 			t.Errorf("a launch with CPU options before the upgrade is finished: %v", f)
 		}
 	}

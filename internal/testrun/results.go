@@ -126,14 +126,17 @@ func (r *results) failures() (all []failure) {
 
 var reasonLine = regexp.MustCompile(`^ *--- FAIL|^ +\w+\.go:\d+: |^panic: |^fatal error: |^WARNING: DATA RACE|\[build failed\]`)
 
-// summary returns the first line of each of a test's last messages.
+// summary returns the first line of each of a test's first and last messages.
 func (r *results) summary(id testID) (lines []string) {
 	for _, line := range r.output[id] {
 		if reasonLine.MatchString(line) {
 			lines = append(lines, fmt.Sprintf("%.300s", strings.TrimSpace(line)))
 		}
 	}
-	return lines[max(0, len(lines)-12):]
+	if len(lines) > 12 {
+		lines = slices.Replace(lines, 6, len(lines)-6, "...")
+	}
+	return lines
 }
 
 // unexplainedSkips returns the skipped tests and subtests that no group would run.
