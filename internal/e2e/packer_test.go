@@ -11,7 +11,7 @@ import (
 
 // Packer changes a real Debian over SSH and makes an image of it. An instance of that image boots, and has the change.
 func TestPackerBuildsDebian(t *testing.T) {
-	testkit.Long(t, testkit.GroupDebian)
+	testkit.Long(t, testkit.GroupPacker)
 	testkit.NeedProgram(t, "packer")
 	m := real(t, "pkr")
 	cmd := exec.Command("packer", "build", "-color=false", "-")

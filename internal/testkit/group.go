@@ -19,6 +19,7 @@ const (
 	GroupLab       Group = "lab"
 	GroupMigration Group = "migration"
 	GroupMutants   Group = "mutants"
+	GroupPacker    Group = "packer"
 	GroupScaling   Group = "scaling"
 	GroupStorage   Group = "storage"
 	GroupUpgrade   Group = "upgrade"

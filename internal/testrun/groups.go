@@ -37,8 +37,8 @@ var groups = []group{
 		covers:  []string{"controlplane/console"},
 	},
 	{
-		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, a Packer build", minutes: 20, parallel: 2,
-		prepare: []string{install + "long-debian", "deploy/cached-guest.sh debian"},
+		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades", minutes: 20, parallel: 2,
+		prepare: []string{"deploy/cached-guest.sh debian"},
 		covers:  []string{"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp"},
 	},
 	{
@@ -50,23 +50,28 @@ var groups = []group{
 		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "deploy/build-host-image.sh", "hostagent/systemd", "hostagent/doctor", "hostagent/hypervisor"},
 	},
 	{
-		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network", minutes: 20,
+		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network", minutes: 13,
 		covers: []string{"controlplane/consensus", "controlplane/cluster", "controlplane/dispatch", "hostagent/agent", "hostagent/guardian", "deploy/lab"},
 	},
 	{
-		name: testkit.GroupMigration, about: "live migration under every fault", minutes: 20,
+		name: testkit.GroupMigration, about: "live migration under every fault", minutes: 11,
 		covers: []string{"hostagent/migrate", "hostagent/boot", "hostagent/hypervisor", "controlplane/lifecycle"},
 	},
 	{
-		name: testkit.GroupMutants, about: "mistakes planted in the product, which the simulated cluster must find", minutes: 20,
+		name: testkit.GroupMutants, about: "mistakes planted in the product, which the simulated cluster must find", minutes: 10,
 		covers: []string{"internal/nemesis"},
+	},
+	{
+		name: testkit.GroupPacker, about: "Packer builds an image from a real Debian guest", minutes: 15,
+		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian"},
+		covers:  []string{"hostagent/snapshot", "deploy/build-debian-image.sh"},
 	},
 	{
 		name: race, about: "the tests that need no root, with the race detector", minutes: 20, parallel: 2,
 		prepare: []string{install + "long-race"},
 	},
 	{
-		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, and guests' metrics", minutes: 20, parallel: 2,
+		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, and guests' metrics", minutes: 16, parallel: 2,
 		covers: []string{"controlplane/autoscaling", "controlplane/balancing", "controlplane/alarm", "controlplane/telemetry", "hostagent/balancer"},
 	},
 	{
