@@ -158,9 +158,11 @@ func TestLibvirtdKilled(t *testing.T) {
 	if pid == 0 {
 		t.Fatalf("the guest has no QEMU among %v", d.Guests())
 	}
-	status := func(id string) bool { // libvirtd knows the process
-		_, err := os.Stat(filepath.Join(filepath.Dir(d.Socket()), "qemu", "lvk-"+id+".xml"))
-		return err == nil
+	// libvirtd has recorded the process. It first writes the file without a pid, and a kill at that moment leaves a domain
+	// that libvirt itself cannot destroy (docs/limits.md).
+	status := func(id string) bool {
+		b, err := os.ReadFile(filepath.Join(filepath.Dir(d.Socket()), "qemu", "lvk-"+id+".xml"))
+		return err == nil && strings.Contains(string(b), " pid='") && !strings.Contains(string(b), "reason='starting up' pid='0'")
 	}
 	for _, at := range []struct {
 		name string
