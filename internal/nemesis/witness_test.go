@@ -60,7 +60,16 @@ func (w *witness) addresses() {
 	holder := map[string]string{}
 	for _, h := range w.c.hosts {
 		for _, g := range h.guests() {
-			for _, n := range h.boot(g.Instance, g.Epoch).GetInterfaces() {
+			boot := h.boot(g.Instance, g.Epoch)
+			w.mu.Lock()
+			ran := w.ran[model.BootID(g.Instance, g.Epoch)] != nil
+			w.mu.Unlock()
+			// The destination of a migration uses no address before it runs, and is checked then. If the source dies,
+			// the instance's addresses can be released before a disconnected destination hears of it.
+			if boot.GetFrom() != nil && !ran {
+				continue
+			}
+			for _, n := range boot.GetInterfaces() {
 				for _, a := range []string{n.VpcId + " " + n.PrivateIp, "public " + n.PublicIp, n.VpcId + " " + n.Mac} {
 					if other := holder[a]; other != "" && other != g.Instance && a != "public " {
 						w.c.fail("%s and %s (on %s) both have %s", other, g.Instance, h.name, a)
