@@ -20,6 +20,7 @@ type Manifest struct {
 	Owners  []string // the snapshots whose blocks it has, itself included
 	Pieces  []byte   // a bit for each piece that is there; others are zeros only
 	Stored  int64    // bytes that it put into the repository
+	Files   []string `json:",omitempty"` // names of the files that it carries
 }
 
 func (m *Manifest) blocks() int64 { return (m.Size + m.Block - 1) / m.Block }

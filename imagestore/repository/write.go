@@ -29,6 +29,8 @@ type New struct {
 	Compare bool
 	// Progress is called with the bytes of the disk that were dealt with, from several goroutines. It may be nil.
 	Progress func(done int64)
+	// Files are small files that belong to the disk, by name.
+	Files map[string][]byte
 
 	sent *upload // the disk, if its blocks are in the snapshot's folder already
 }
@@ -103,6 +105,10 @@ func (w *writer) finish(ctx context.Context) error {
 		if err := w.sent.check(); err != nil {
 			return err
 		}
+	}
+	var err error
+	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.Files); err != nil {
+		return err
 	}
 	b, err := json.Marshal(w.m)
 	if err != nil {
