@@ -1,202 +1,212 @@
 package main
 
 import (
-	"bytes"
-	"context"
-	"encoding/base32"
-	"encoding/json"
+	"cmp"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"log/slog"
-	"os"
-	"path/filepath"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/consensus"
 	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/seal"
 )
 
-// lostHosts names the hosts whose volumes are to be brought back, in a data directory that was made of a backup.
-func (c *config) lostHosts() string { return filepath.Join(c.DataDir, "lost-hosts.json") }
+// cloudRestore is one run of `mica backup restore`.
+type cloudRestore struct {
+	key, from, at                                    string
+	list, dryRun, quick, partial, trial, stopped, up bool
 
-// writeState writes what `mica backup restore` makes a server of.
-func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
-	v, err := s.node.Read(ctx)
-	if err != nil {
-		return err
-	}
-	info := cluster.BackupInfo{Server: s.id, Authority: s.ca.Digest(), Program: version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC()}
-	if info.Settings, err = s.cfg.settings(pki.RoleServer); err != nil {
-		return err
-	}
-	return cluster.WriteBackup(w, info, s.node)
+	cmd   *cobra.Command
+	cfg   *config
+	infos map[string]cluster.BackupInfo // by the name of the state
 }
 
 func backupRestoreCommand() *cobra.Command {
-	var key string
+	r := &cloudRestore{infos: map[string]cluster.BackupInfo{}}
 	c := &cobra.Command{
-		Use: "restore PLACE", Short: "Bring everything back on a new machine", Args: cobra.ExactArgs(1),
-		Long: "Make an empty data directory one that has all that the servers knew at the last backup. `mica up` then starts on it, and brings\n" +
-			"all volumes back as they were at their last backups, and the instances that ran. The old machines must not run any more.",
+		Use: "restore PLACE", Short: "Restore the whole cloud on a new machine", Args: cobra.ExactArgs(1),
+		Long: "Choose a saved state and a snapshot for every volume, read them all, and then prepare an empty data directory. Nothing\n" +
+			"changes if data is missing. `mica up` then loads the volumes and starts the instances that ran; --up does that too.\n" +
+			"With --cluster-listen the directory is for `mica server`, and hosts and other servers join with new tokens.\n" +
+			"The exit status is not 0 if anything does not come back. It also takes the flags of `mica up`.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(strings.ToUpper(strings.TrimSpace(key)))
-			if err != nil || len(secret) != 32 {
-				return errors.New("--key is what `mica backup on` printed")
-			}
-			cfg, err := loadConfig(cmd)
-			if err == nil {
-				err = cfg.makeDirs()
-			}
-			if err != nil {
-				return err
-			}
-			state, name, err := keptState(cmd.Context(), args[0], secret)
-			if err != nil {
-				return err
-			}
-			tmp, err := os.CreateTemp(cfg.DataDir, "backup-")
-			if err != nil {
-				return err
-			}
-			defer os.Remove(tmp.Name())
-			if _, err := tmp.Write(state); err != nil {
-				return err
-			}
-			if err := tmp.Close(); err != nil {
-				return err
-			}
-			err = cluster.ReadBackup(tmp.Name(), func(info cluster.BackupInfo, state io.Reader) error { return beginFrom(cmd, cfg, info, state, args[0]) })
-			if err == nil {
-				fmt.Fprintf(cmd.OutOrStdout(), "%s has the state of %s. Start it: mica up --data-dir %s\n", cfg.DataDir, name, cfg.DataDir)
-			}
-			return err
+			r.cmd = cmd
+			return r.run(args[0])
 		},
 	}
-	c.Flags().StringVar(&key, "key", "", "the `key` that `mica backup on` printed")
+	upFlags(c)
+	f := c.Flags()
+	f.VisitAll(func(flag *pflag.Flag) { flag.Hidden = flag.Name != "cluster-listen" })
+	f.StringVar(&r.key, "key", "", "the `key` that mica backup on printed, or @FILE")
+	f.BoolVar(&r.list, "list", false, "only list the saved states")
+	f.BoolVar(&r.dryRun, "dry-run", false, "only check the backup, and show what would come back")
+	f.StringVar(&r.from, "from", "", "the `backup` or saved state to restore (default: the newest that can be read)")
+	f.StringVar(&r.at, "at", "", "restore the newest backup up to this `time`, such as 2026-03-01T12:00, in UTC")
+	f.BoolVar(&r.quick, "quick", false, "check that all blocks exist, without reading them first")
+	f.BoolVar(&r.partial, "allow-missing", false, "go on although volumes or images are lost; their instances stay stopped")
+	f.BoolVar(&r.trial, "trial", false, "make a cloud that never writes to the repository")
+	f.BoolVar(&r.stopped, "stopped", false, "leave all instances stopped")
+	f.BoolVar(&r.up, "up", false, "also run the cloud until everything is back, and then exit; guests keep running")
 	return c
 }
 
-// keptState reads the newest state of the servers that is beside the backups.
-func keptState(ctx context.Context, place string, key []byte) (state []byte, name string, err error) {
-	blobs, err := repository.At(place)
-	if err != nil {
-		return nil, "", err
+// parseBackupTime reads a time as people type it. It is UTC unless it says otherwise, and stands for its last moment:
+// a date includes that whole day.
+func parseBackupTime(text string) (time.Time, error) {
+	if text = strings.ToUpper(strings.Replace(strings.TrimSpace(text), " ", "T", 1)); text == "" {
+		return time.Time{}, nil
 	}
-	r, err := repository.Existing(ctx, blobs)
-	if err != nil {
-		return nil, "", err
+	for layout, span := range map[string]time.Duration{
+		time.RFC3339: time.Second, "2006-01-02T15:04:05": time.Second, "2006-01-02T15:04Z07:00": time.Minute, "2006-01-02T15:04": time.Minute, time.DateOnly: 24 * time.Hour,
+	} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t.Truncate(time.Second).Add(span - 1), nil
+		}
 	}
-	names, err := r.States(ctx)
-	if err != nil || len(names) == 0 {
-		return nil, "", errors.Join(err, fmt.Errorf("%s has no state of any servers", place))
-	}
-	line, err := r.Line(key)
-	if err != nil {
-		return nil, "", err
-	}
-	name = names[len(names)-1]
-	if state, err = line.State(ctx, name); err != nil {
-		return nil, "", fmt.Errorf("the state of %s cannot be opened with this key: %w", name, err)
-	}
-	return state, name, nil
+	return time.Time{}, fmt.Errorf("--at %q is not a time such as 2026-03-01, 2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", text)
 }
 
-// beginFrom makes the data directory one of a server that is alone, and whose hosts were lost.
-func beginFrom(cmd *cobra.Command, cfg *config, info cluster.BackupInfo, state io.Reader, place string) error {
-	if files, err := os.ReadDir(cfg.raftDir()); err == nil && len(files) > 0 {
-		return fmt.Errorf("%s has a state already", cfg.DataDir)
-	}
-	hosts, known, err := withoutHosts(state)
-	if err == nil {
-		err = lackingKeys(cmd, cfg, known.View())
-	}
+func (r *cloudRestore) source(place string) (*backup.Source, error) {
+	src := &backup.Source{Call: snapshot.Caller{}.Call, From: r.from, Quick: r.quick, Open: r.open}
+	text, err := secretText("key", r.key)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	var begins bytes.Buffer
-	if _, err := known.Snapshot().WriteTo(&begins); err != nil {
-		return err
+	if src.Key, err = backupkey.Parse(text); err != nil {
+		return nil, fmt.Errorf("--key: %w", err)
 	}
-	lost, err := json.Marshal(hosts)
-	if err != nil {
-		return err
+	if src.At, err = parseBackupTime(r.at); err != nil {
+		return nil, err
 	}
-	agent := filepath.Join(cfg.DataDir, "agent")
-	err = errors.Join(cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}), os.MkdirAll(agent, 0o700),
-		atomicfile.Write(filepath.Join(agent, "repository-place"), []byte(place), 0o600),
-		atomicfile.Write(cfg.lostHosts(), lost, 0o600), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600))
-	if err != nil {
-		return err
+	if r.from != "" && r.at != "" {
+		return nil, errors.New("give either --from or --at")
 	}
-	if err := consensus.Restore(consensus.Config{ID: aloneID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, aloneID, &begins); err != nil {
-		return err
-	}
-	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), aloneID)
+	src.Place, err = backupPlace(place)
+	return src, err
 }
 
-// withoutHosts reads a state, and makes it one in which all hosts are down, and their names free for new ones.
-func withoutHosts(state io.Reader) (lost []string, r *store.Replica, err error) {
-	r = store.NewReplica()
-	if err := r.Restore(state); err != nil {
-		return nil, nil, err
-	}
-	line := r.NewLine()
-	_, err = line.Exec(time.Now(), store.Meta{Action: "LoseHosts", Actor: "operator"}, func(tx *store.Tx) error {
-		for h := range store.Hosts.List(tx) {
-			lost = append(lost, h.ID)
+// open reads a saved state with the keys that it contains, and those of this machine's key file.
+func (r *cloudRestore) open(name string, saved []byte) (*backup.Saved, error) {
+	keys := new(seal.Keyring)
+	info, replica, err := readState(saved, func(info cluster.BackupInfo) (*seal.Keyring, error) {
+		if info.Secrets != nil {
+			return keys, keys.Add(info.Secrets.KeyFile)
 		}
-		for _, id := range lost {
-			h := *store.Hosts.Get(tx, id)
-			h.Name, h.Up, h.UpChanged, h.Repository = h.ID, false, tx.Now(), ""
-			if err := store.Hosts.Put(tx, &h); err != nil {
-				return err
-			}
+		local, err := seal.Load(r.cfg.keyFile())
+		if err != nil {
+			return nil, err
 		}
-		return nil
+		return keys, keys.Add(local.Text())
 	})
-	if err != nil {
-		return nil, nil, err
-	}
-	e, err := store.DecodeEntry(line.Cut().Data)
-	if err == nil {
-		err = r.Apply(uint64(r.Version().Rev+1), e, nil)
-	}
-	return lost, r, err
+	r.infos[name] = info
+	return &backup.Saved{DB: store.MemoryOf(replica), Keys: keys}, err
 }
 
-// bringBack brings back what was on the hosts that a restored state knows, once there is a host again.
-func (s *serverProcess) bringBack(ctx context.Context) {
-	b, err := os.ReadFile(s.cfg.lostHosts())
-	if errors.Is(err, fs.ErrNotExist) {
-		return
+func (r *cloudRestore) run(place string) (err error) {
+	if r.cfg, err = loadConfig(r.cmd); err != nil {
+		return err
 	}
-	var lost []string
-	if err == nil {
-		err = json.Unmarshal(b, &lost)
-	}
-	for err == nil {
-		var done bool
-		if done, err = s.operator.BringBack(ctx, lost); done && err == nil {
-			s.log.Info("all that was backed up is back", "hosts", lost)
-			err = os.Remove(s.cfg.lostHosts())
-			break
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(time.Second):
-		}
-	}
+	src, err := r.source(place)
 	if err != nil {
-		s.log.Error("what was backed up could not be brought back; a restart tries again", "err", err)
+		return err
 	}
+	if r.list {
+		return r.printStates(src)
+	}
+	if r.up && !r.dryRun && r.cfg.restoreStep() == restoreStarted { // an earlier run was interrupted
+		return runRestored(r.cmd)
+	}
+	if err := r.cfg.checkRestoreTarget(); err != nil && !r.dryRun {
+		return err
+	}
+	plan, err := src.Plan(r.cmd.Context())
+	if err != nil {
+		return err
+	}
+	r.printPlan(plan)
+	missing := len(plan.Lost) + len(plan.Unsaved)
+	switch {
+	case r.dryRun:
+		fmt.Fprintln(r.cmd.OutOrStdout(), "This was a dry run: nothing was changed.")
+	case len(plan.Lost) > 0 && !r.partial:
+		return errors.New("nothing was changed, because data is missing from the repository. If a disk is not mounted or a copy is not finished, " +
+			"correct that and run this again. To restore the rest, add --allow-missing")
+	default:
+		if err := r.prepare(plan); err != nil {
+			return err
+		}
+		if r.up {
+			return runRestored(r.cmd)
+		}
+		r.printNextSteps()
+	}
+	if missing > 0 {
+		return fmt.Errorf("%s cannot be restored", counted(missing, "item"))
+	}
+	return nil
+}
+
+func (r *cloudRestore) printStates(src *backup.Source) error {
+	_, states, err := src.States(r.cmd.Context())
+	if err != nil {
+		return err
+	}
+	t := newTable(r.cmd)
+	t.AppendHeader(table.Row{"saved", "backup", "state"})
+	for _, s := range states {
+		t.AppendRow(table.Row{utc(s.Saved), cmp.Or(s.Backup, "(between backups)"), s.Name})
+	}
+	t.Render()
+	return nil
+}
+
+func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
+	out, t, zones := r.cmd.OutOrStdout(), newTable(r.cmd), map[string]bool{}
+	fmt.Fprintf(out, "The servers' state is from %s (%s).\n", utc(p.State.Saved), p.State.Name)
+	t.AppendHeader(table.Row{"volume", "instance", "zone", "size", "snapshot", "from"})
+	for _, v := range p.Volumes {
+		t.AppendRow(table.Row{v.Volume, v.Instance, v.Zone, fmt.Sprintf("%d GiB", v.SizeGiB), v.Snapshot, utc(v.Made)})
+		zones[v.Zone] = true
+	}
+	t.Render()
+	if len(zones) > 1 {
+		p.Warnings = append(p.Warnings, "the volumes are in several zones, and each zone needs a host: "+strings.Join(slices.Sorted(maps.Keys(zones)), ", "))
+	}
+	for _, part := range []struct {
+		heading string
+		lines   []string
+	}{{"Warnings", p.Warnings}, {"Lost, because the repository lacks it", p.Lost}, {"Not in any backup", p.Unsaved}} {
+		if len(part.lines) > 0 {
+			fmt.Fprintf(out, "%s:%s\n", part.heading, indented(part.lines))
+		}
+	}
+	whole, running := 0, 0
+	for _, i := range p.Instances {
+		if p.Whole(i) {
+			whole++
+		}
+		if i.Runs && !r.stopped {
+			running++
+		}
+	}
+	fmt.Fprintf(out, "To restore: %s, %s (%d to start) and %s. Missing: %d.\n",
+		counted(len(p.Volumes), "volume"), counted(whole, "instance"), running, counted(len(p.Images), "image"), len(p.Lost)+len(p.Unsaved))
+}
+
+func (r *cloudRestore) printNextSteps() {
+	start := "mica up --data-dir " + r.cfg.DataDir
+	if r.asCluster() {
+		start = fmt.Sprintf("mica server --data-dir %s --cluster-listen %s, and join hosts with new tokens", r.cfg.DataDir, r.cfg.ClusterListen)
+	}
+	fmt.Fprintf(r.cmd.OutOrStdout(), "%s is prepared. Start it: %s\n`mica backup progress --wait` then shows when everything is back.\n", r.cfg.DataDir, start)
 }

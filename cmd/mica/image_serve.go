@@ -116,6 +116,7 @@ func (s *serverProcess) fetcher() func(context.Context, string) (io.ReadCloser, 
 // keepImages says where this server keeps images.
 func (s *serverProcess) keepImages(images *imagestore.Store) {
 	s.images = images
+	s.imagesReady.Store(images)
 	blank := s.cfg.Hypervisor == "sim"
 	s.operator.Import, s.operator.Receive = importFile(images, blank), receiveFile(images, blank)
 	ctx, bg := newGroup(context.Background())

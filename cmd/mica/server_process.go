@@ -79,6 +79,9 @@ type serverProcess struct {
 	bus       *eventbus.DB // the node, with the events of its updates
 	copying   *group       // and deletes images; nil for a server without any
 
+	// imagesReady is images, for the loops that start before it is set.
+	imagesReady atomic.Pointer[imagestore.Store]
+
 	leading struct {
 		sync.Mutex
 		moved, turned, both <-chan struct{}
@@ -92,7 +95,10 @@ func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *config,
 	if err := s.listen(); err != nil {
 		return nil, err
 	}
-	err := cfg.keepDefaults()
+	err := cfg.noteRestoreStarted(log)
+	if err == nil {
+		err = cfg.keepDefaults()
+	}
 	if err == nil {
 		err = s.openNode(ctx)
 	}
@@ -152,7 +158,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Registry
 	s.admin = server.NewAdmin(s.log)
 	s.operator = &adminapi.API{
-		WriteState: s.writeState, Keys: s.keys,
+		Backups:   s.newBackups(),
 		Placement: cfg.policy(), Quotas: s.quotas(types),
 		DB: s.bus, Hosts: s.dispatch, Log: s.log, Status: func() any { return s.node.Status() }, ReadLog: s.readLog,
 		RecentLog: func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) }, Programs: s.dispatch.Programs,
@@ -197,8 +203,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 			s.log.Error("the operator's key stays in the data directory", "err", err)
 		}
 	})
-	bg.wg.Go(func() { cluster.WhileLeading(c, s.node, s.operator.KeepSaving) })
-	bg.wg.Go(func() { cluster.WhileLeading(c, s.node, s.bringBack) })
+	bg.wg.Go(func() { cluster.WhileLeading(c, s.node, s.operator.Backups.Run) })
 	return nil
 }
 

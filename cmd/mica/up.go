@@ -43,7 +43,7 @@ func upCommand() *cobra.Command {
 				return err
 			}
 			slog.SetDefault(log)
-			return up(cmd.Context(), cfg, log)
+			return up(cmd.Context(), cfg, log, func() {})
 		},
 	}
 	upFlags(c)
@@ -65,8 +65,8 @@ func newLogger(cfg *config) (*slog.Logger, error) {
 	return nil, fmt.Errorf("log-format %q: text or json is wanted", cfg.LogFormat)
 }
 
-// up runs everything until ctx ends, and stops it in the opposite order.
-func up(ctx context.Context, cfg *config, log *slog.Logger) error {
+// up runs everything until ctx ends, and stops it in the opposite order. It calls ready once the cloud answers.
+func up(ctx context.Context, cfg *config, log *slog.Logger, ready func()) error {
 	if err := cfg.makeDirs(); err != nil {
 		return err
 	}
@@ -99,6 +99,7 @@ func up(ctx context.Context, cfg *config, log *slog.Logger) error {
 	}
 	_, _ = daemon.SdNotify(false, daemon.SdNotifyReady) // without systemd there is nobody to tell
 	log.Info("mica is up", "https", cfg.Listen, "http", cfg.ListenHTTP, "data_dir", cfg.DataDir, "hypervisor", cfg.Hypervisor)
+	ready()
 	<-ctx.Done()
 	_, _ = daemon.SdNotify(false, daemon.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {

@@ -15,12 +15,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/schedule"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -79,10 +79,7 @@ type API struct {
 	// Placement is the operator's policy for the hosts.
 	Placement schedule.Policy
 	Quotas    Quotas
-	// Keys are what the keys of encrypted snapshots are sealed with in the state.
-	Keys *seal.Keyring
-	// WriteState writes all that the servers know, as `mica cluster backup` does.
-	WriteState func(ctx context.Context, w io.Writer) error
+	Backups   *backup.Service
 	// Status describes the server, for people.
 	Status func() any
 	Log    *slog.Logger

@@ -33,6 +33,14 @@ type BackupInfo struct {
 	Rev       int64
 	At        time.Time
 	Settings  json.RawMessage // of servers
+	// Secrets are only in the states of `mica backup`, which are sealed as a whole.
+	Secrets *BackupSecrets `json:",omitempty"`
+}
+
+// BackupSecrets are the files that a restored server needs besides the state.
+type BackupSecrets struct {
+	KeyFile                 []byte
+	Authority, AuthorityKey []byte // the CA's certificate and key, as PEM
 }
 
 // ErrDamaged says that a file is no backup, or not all of one.
@@ -99,7 +107,12 @@ func ReadBackup(path string, use func(BackupInfo, io.Reader) error) error {
 	if err != nil {
 		return err
 	}
-	size := stat.Size() - sha256.Size
+	return OpenBackup(path, f, stat.Size(), use)
+}
+
+// OpenBackup is ReadBackup for a backup of a given length that is not in a file. Path names it in errors.
+func OpenBackup(path string, f io.ReaderAt, length int64, use func(BackupInfo, io.Reader) error) error {
+	size := length - sha256.Size
 	if size < int64(len(backupMark)) {
 		return fmt.Errorf("%s: %w", path, ErrDamaged)
 	}

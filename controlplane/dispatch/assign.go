@@ -132,6 +132,7 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 		return
 	}
 	out.Snapshot, out.Loading = v.SnapshotID, v.Loading // without the key too: an empty volume in its place would be worse than none
+	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
 		out.SnapshotKey = plainKey(s)
 	}

@@ -46,7 +46,8 @@ const lookEvery = time.Hour
 func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for p := range store.LifecyclePolicies.List(v) {
-			if p.Enabled && !yield(p.ID) {
+			// From schema 7 on, package backup has taken over the operator's policy.
+			if p.Enabled && (p.Account != "" || !v.Knows(7)) && !yield(p.ID) {
 				return
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/action"
 	"github.com/micacloud/mica/controlplane/envelope"
+	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/controlplane/wire"
@@ -181,8 +182,8 @@ func usableKey(k *model.KMSKey) error {
 
 // opensVolume refuses a volume whose key cannot be used: no guest could read it.
 func opensVolume(c *action.Call, v *model.Volume) error {
-	if v == nil || v.KMSKey == "" {
-		return nil
+	if err := lifecycle.Usable(v); err != nil || v == nil || v.KMSKey == "" {
+		return err
 	}
 	_, err := keyOf(c, v.KMSKey)
 	return err

@@ -108,10 +108,21 @@ func (a *API) deleteSnapshot(c *action.Call, in *gen.DeleteSnapshotRequest) (*ge
 	if user := imageWith(c, s.ID); user != nil {
 		return nil, snapshotInUse(c, s, user)
 	}
+	if err := notInBackup(s, "deleted"); err != nil {
+		return nil, err
+	}
 	if s.Locked(c.Now()) {
 		return nil, apierr.New("OperationNotPermitted", "The snapshot '%s' is locked, and cannot be deleted: its lock is in the state %s.", s.ID, s.LockState(c.Now()))
 	}
 	return &gen.DeleteSnapshotResult{}, lifecycle.DiscardSnapshot(c.Tx, s)
+}
+
+// notInBackup refuses to change a snapshot that belongs to the operator's backups.
+func notInBackup(s *model.Snapshot, change string) error {
+	if s.Backup == "" {
+		return nil
+	}
+	return apierr.New("OperationNotPermitted", "The snapshot '%s' belongs to the operator's backup %s and cannot be %s. It expires with that backup.", s.ID, s.Backup, change)
 }
 
 // ownSnapshot returns one of the caller's, or says that there is none.
@@ -162,7 +173,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 	for _, id := range i.Snapshots() {
 		code := "success"
 		switch s, ok := ownedByID(store.Snapshots)(c, id); {
-		case imageWith(c, id) != nil:
+		case imageWith(c, id) != nil, ok && s.Backup != "":
 			code = "skipped"
 		case ok && s.Locked(c.Now()):
 			code = "client-error"
@@ -193,7 +204,7 @@ var snapshotListing = &listing[*model.Snapshot]{
 			"progress":      func(s *model.Snapshot) []string { return stringValue(strconv.Itoa(s.Progress) + "%") },
 			"snapshot-id":   func(s *model.Snapshot) []string { return stringValue(s.ID) },
 			"start-time":    func(s *model.Snapshot) []string { return timeStr(s.Created) },
-			"status":        func(s *model.Snapshot) []string { return stringValue(string(s.State)) },
+			"status":        func(s *model.Snapshot) []string { state, _ := s.Shown(); return stringValue(string(state)) },
 			"storage-tier":  func(s *model.Snapshot) []string { return stringValue(storageTier(s)) },
 			"transfer-type": noValue[*model.Snapshot],
 			"volume-id":     func(s *model.Snapshot) []string { return stringValue(s.Volume) },
@@ -259,9 +270,10 @@ func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest
 }
 
 func toSnapshot(s *model.Snapshot) *gen.Snapshot {
+	state, message := s.Shown()
 	return &gen.Snapshot{
 		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
-		StartTime: &s.Created, State: new(string(s.State)), StateMessage: str(s.Message), Progress: new(strconv.Itoa(s.Progress) + "%"),
+		StartTime: &s.Created, State: new(string(state)), StateMessage: str(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
 		Encrypted: new(s.KMSKey != ""), KmsKeyId: str(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: toTags(s.Tags),
 	}
 }

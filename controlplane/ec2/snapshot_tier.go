@@ -49,6 +49,9 @@ func modifySnapshotTier(c *action.Call, in *gen.ModifySnapshotTierRequest) (*gen
 	case !s.Tier.Archived.IsZero():
 		return nil, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier already.", s.ID)
 	}
+	if err := notInBackup(s, "archived"); err != nil {
+		return nil, err
+	}
 	if user := imageWith(c, s.ID); user != nil {
 		return nil, snapshotInUse(c, s, user)
 	}

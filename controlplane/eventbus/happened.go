@@ -1,6 +1,7 @@
 package eventbus
 
 import (
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/model"
@@ -28,6 +29,9 @@ func happened(tx *store.Tx) (out []*model.Event) {
 		case *model.Snapshot:
 			before, _ := c.Before.(*model.Snapshot)
 			out = append(out, ofSnapshot(tx.Now(), before, after)...)
+		case *model.BackupPlan:
+			before, _ := c.Before.(*model.BackupPlan)
+			out = append(out, ofBackups(tx.Now(), before, after)...)
 		case *model.Alarm:
 			if before, _ := c.Before.(*model.Alarm); before != nil && before.State != after.State {
 				out = append(out, ofAlarm(tx.Now(), before, after))
@@ -109,4 +113,16 @@ func ofSpot(now time.Time, before, i *model.Instance) (out []*model.Event) {
 		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Spot Instance Interruption Warning", []string{i.ARN()}, map[string]string{"instance-id": i.ID, "instance-action": i.Spot.Action}))
 	}
 	return out
+}
+
+// ofBackups tells the operator's account when the problems of backups change.
+func ofBackups(now time.Time, before, after *model.BackupPlan) []*model.Event {
+	if before == nil || slices.Equal(before.Problems, after.Problems) {
+		return nil
+	}
+	detail := map[string]any{"state": "ok", "place": after.Place, "problems": []string{}}
+	if len(after.Problems) > 0 {
+		detail["state"], detail["problems"] = "failing", after.Problems
+	}
+	return []*model.Event{New(after.Owned, now, "mica.backup", "Backup State Change", nil, detail)}
 }

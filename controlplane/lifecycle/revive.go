@@ -47,7 +47,7 @@ func Revive(tx *store.Tx, id string, policy schedule.Policy) (Revived, error) {
 		}
 	}
 	for v, s := range out.Volumes {
-		if err := reviveVolume(tx, store.Volumes.Get(tx, v), store.Snapshots.Get(tx, s)); err != nil {
+		if err := reviveVolume(tx, store.Volumes.Get(tx, v), store.Snapshots.Get(tx, s), model.RestoreLoading, nil); err != nil {
 			return out, err
 		}
 	}
@@ -73,17 +73,19 @@ func volumesOn(r store.Reader, host string) (out []*model.Volume) {
 // lastElsewhere returns a volume's newest snapshot that a host besides one reaches, or nil.
 func lastElsewhere(r store.Reader, v *model.Volume, host string) (last *model.Snapshot) {
 	for s := range store.Snapshots.By(r, "volume", v.ID) {
-		if s.State == model.SnapshotCompleted && (last == nil || s.Created.After(last.Created)) && reaches(r, s.Repository, host) != "" {
+		if s.Usable() && (last == nil || s.Created.After(last.Created)) && reaches(r, s.Repository, host) != "" {
 			last = s
 		}
 	}
 	return last
 }
 
-// reviveVolume makes a volume one that begins as a snapshot, and has no file yet.
-func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
+// reviveVolume makes a volume one that begins as a snapshot, and has no file yet. Leftovers are the hosts that must
+// delete its earlier content.
+func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.VolumeRestore, leftovers []string) error {
 	next := *v
-	next.Host, next.From, next.Leftovers, next.Made, next.Leaving = "", "", nil, false, model.LeaveNot
+	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
+	changeDone(&next, tx.Now())
 	next.SnapshotID, next.ImageDigest, next.SizeGiB = s.ID, "", max(v.SizeGiB, s.SizeGiB)
 	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
 	if v.Instance != "" {
@@ -123,13 +125,21 @@ func startAnew(tx *store.Tx, id, host string, policy schedule.Policy) error {
 		next.Transition = next.Reason.Code
 		return store.Instances.Put(tx, &next)
 	}
-	assigned := place.Assignments[0]
-	assigned.Why = fmt.Sprintf("as of its last snapshot, as %s was lost: %s", host, assigned.Why)
+	return startRevived(tx, i, old, place.Assignments[0])
+}
+
+// startRevived gives an instance whose host was lost its next boot.
+func startRevived(tx *store.Tx, i *model.Instance, old *model.Boot, assigned schedule.Assignment) error {
+	assigned.Why = fmt.Sprintf("as of its last snapshot, as %s was lost: %s", old.Host, assigned.Why)
+	next := *i
 	next.Epoch = next.NextEpoch()
+	if next.Transition == awaitsHost {
+		next.Transition = ""
+	}
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assigned)
-	b.Restart = model.Restart{Why: "its host " + host + " was lost", ByHost: true, After: tx.Now()}
+	b.Restart = model.Restart{Why: "its host " + old.Host + " was lost", ByHost: true, After: tx.Now()}
 	return start(tx, &next, b)
 }

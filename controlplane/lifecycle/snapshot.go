@@ -37,6 +37,18 @@ var ErrNoRepository = errors.New("its host has no repository for snapshots")
 // BeginSnapshot has a volume's host make a snapshot. The caller has filled in whose it is, and what
 // its user says of it.
 func BeginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
+	return beginSnapshot(tx, v, s, false)
+}
+
+// BeginFullSnapshot is BeginSnapshot for a snapshot that shares no blocks with earlier ones.
+func BeginFullSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
+	return beginSnapshot(tx, v, s, true)
+}
+
+func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (*model.Snapshot, error) {
+	if err := Usable(v); err != nil {
+		return nil, err
+	}
 	v, err := settled(tx, v)
 	if err != nil {
 		return nil, err
@@ -53,7 +65,7 @@ func BeginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snap
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, h.Repository, v.KMSKey
-	if p := parentOf(tx, v, h.Repository); p != nil {
+	if p := parentOf(tx, v, h.Repository); p != nil && !full {
 		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
 	} else if s.Line = s.ID; v.KMSKey != "" {
 		s.Key = v.DataKey
@@ -109,7 +121,7 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 }
 
 // parentOf returns the snapshot that has most of a volume's content: its last one, or the one that
-// it was made from. It is nil if there is none in the repository.
+// it was made from. It is nil if there is none in the repository, or if its line is damaged.
 func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.Snapshot) {
 	fits := func(s *model.Snapshot) bool {
 		return s != nil && s.State == model.SnapshotCompleted && s.Repository == repository && s.SizeGiB <= v.SizeGiB &&
@@ -123,6 +135,13 @@ func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.S
 	if s := store.Snapshots.Get(r, v.SnapshotID); last == nil && fits(s) {
 		last = s
 	}
+	if last != nil {
+		for s := range store.Snapshots.By(r, "line", last.Line) {
+			if s.Damage != "" {
+				return nil
+			}
+		}
+	}
 	return last
 }
 
@@ -130,6 +149,7 @@ func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.S
 func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	next := *s
 	next.Owned, next.State, next.Tags, next.Host, next.Bin = model.Owned{}, model.SnapshotDeleted, nil, collector(tx, s), model.Bin{}
+	next.Backup = ""
 	if err := store.Snapshots.Put(tx, &next); err != nil || !s.Import.Is() {
 		return err
 	}
@@ -311,29 +331,4 @@ func Followed(r store.Reader, s *model.Snapshot) bool {
 		}
 	}
 	return false
-}
-
-// RepositoryMoved notes that a host's snapshots were copied from one repository to another, which it has from now on. The host
-// may have said so itself already.
-func RepositoryMoved(tx *store.Tx, host, from, to string) error {
-	h := store.Hosts.Get(tx, host)
-	if h == nil || from == to {
-		return nil
-	}
-	next := *h
-	next.Repository = to
-	if err := store.Hosts.Put(tx, &next); err != nil {
-		return err
-	}
-	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
-		if s.Repository != from {
-			continue
-		}
-		moved := *s
-		moved.Repository = to
-		if err := store.Snapshots.Put(tx, &moved); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -61,7 +61,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	}
 	if v.Loading && next.From == "" && r.State == VolumeCreated {
 		if next.Loading, next.Loaded = r.Loading, r.Loaded; !r.Loading {
-			next.Loaded = 0
+			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != ""
 		}
 	}
 	if v.Change.Running() && r.SizeGiB >= v.SizeGiB {

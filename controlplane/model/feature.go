@@ -9,6 +9,8 @@ const (
 	FeatureCeph          = "ceph"          // its volumes are in Ceph, and are not copied to or from hosts of another storage
 	// FeatureHardware: guests get their Boot's Hardware.
 	FeatureHardware = "guest-hardware"
+	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
+	FeatureBackups = "backups"
 	// FeatureNested: guests can run virtual machines.
 	FeatureNested = "nested-virtualization"
 )

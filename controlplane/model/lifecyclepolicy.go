@@ -17,8 +17,7 @@ type LifecyclePolicy struct {
 	Modified time.Time
 	Tags     Tags
 	Runs     []PolicyRun // of its schedules, in their order
-	// Place is where the operator's backups are, Key what the servers' state is sealed with there, and Saved when that
-	// was last put there. Others have none of these.
+	// Place, Key and Saved belong to the operator's backups before schema 7, which turns that policy into a BackupPlan.
 	Place string
 	Key   []byte
 	Saved time.Time

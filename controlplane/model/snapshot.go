@@ -57,6 +57,13 @@ type Snapshot struct {
 	// Import is set of one that is made of a disk in a file.
 	Import DiskImport `since:"3"`
 
+	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
+	Backup string `since:"7"`
+	// Verified is when the block that was checked longest ago was read from the repository. Zero is never.
+	Verified time.Time `since:"7"`
+	// Damage says why a completed snapshot cannot be read. No new snapshot builds on a line that has a damaged one.
+	Damage string `since:"7"`
+
 	// What follows is written by the lifecycle package.
 	Host      string // which makes it, or removes it
 	State     SnapshotState
@@ -65,6 +72,17 @@ type Snapshot struct {
 	Message   string // why it failed, or does not go on
 	Completed time.Time
 	Stored    int64 // bytes that it put into the repository
+}
+
+// Usable reports whether the snapshot is completed and not known to be damaged.
+func (s *Snapshot) Usable() bool { return s.State == SnapshotCompleted && s.Damage == "" }
+
+// Shown returns the state and the message that the snapshot's account sees.
+func (s *Snapshot) Shown() (SnapshotState, string) {
+	if s.State == SnapshotCompleted && s.Damage != "" {
+		return SnapshotError, s.Damage
+	}
+	return s.State, s.Message
 }
 
 // Busy reports whether a host has something to do for the snapshot.

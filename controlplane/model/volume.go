@@ -75,6 +75,8 @@ type Volume struct {
 	Change VolumeChange `since:"2"`
 	// Bin is set of one that was deleted and can be restored. For its host it is available, and it counts against quotas.
 	Bin Bin `since:"4"`
+	// Restore is set while the volume is being restored from SnapshotID, with its UEFI variables and TPM state.
+	Restore VolumeRestore `since:"7"`
 }
 
 // OwnedBy reports whether an account has the volume in a region. One in the recycle bin is gone, for all actions but the bin's.

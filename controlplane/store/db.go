@@ -51,6 +51,9 @@ func NewMemory() *Memory {
 	return m
 }
 
+// MemoryOf returns a DB that changes a replica which follows no log, such as one that was read from a backup.
+func MemoryOf(r *Replica) *Memory { return &Memory{replica: r, index: uint64(r.Version().Rev)} }
+
 // Update implements DB. It stands for one update in the log; none waits for another.
 func (m *Memory) Update(ctx context.Context, meta Meta, fn func(*Tx) error) error {
 	m.mu.Lock()
@@ -79,6 +82,9 @@ func (m *Memory) Read(ctx context.Context) (View, error) { return m.replica.View
 
 // Stale implements DB.
 func (m *Memory) Stale() View { return m.replica.View() }
+
+// Snapshot returns the present state, to be written out.
+func (m *Memory) Snapshot() Snapshot { return m.replica.Snapshot() }
 
 // Changed implements DB.
 func (m *Memory) Changed() <-chan struct{} { return m.replica.Changed() }

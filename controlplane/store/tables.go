@@ -227,6 +227,7 @@ var (
 			return r.SnapshotID
 		}),
 		by("binned", func(r *model.Volume) string { return binned(r.Bin) }),
+		by("restore", func(r *model.Volume) string { return string(r.Restore) }),
 		Index[model.Volume]{Name: "gib", Keys: volumeSizes})
 	// Snapshots have an index "busy" by the hosts that make or remove them, "owner" by Key(account, region), and
 	// "shared" by the accounts that may use them besides their own.
@@ -234,6 +235,7 @@ var (
 		by("account", func(r *model.Snapshot) string { return r.Account }),
 		by("volume", func(r *model.Snapshot) string { return r.Volume }),
 		by("line", func(r *model.Snapshot) string { return r.Line }),
+		by("backup", func(r *model.Snapshot) string { return r.Backup }),
 		by("source", func(r *model.Snapshot) string { return r.Source }),
 		by("owner", func(r *model.Snapshot) string { return Key(r.Account, r.Region) }),
 		by("binned", func(r *model.Snapshot) string { return binned(r.Bin) }),
@@ -293,6 +295,9 @@ var (
 	// LifecyclePolicies have an index "owner" by Key(account, region).
 	LifecyclePolicies = Define("lifecycle_policies", func(r *model.LifecyclePolicy) string { return r.ID },
 		by("owner", func(r *model.LifecyclePolicy) string { return Key(r.Account, r.Region) })).Since(2)
+
+	BackupPlans = Define("backup_plans", func(r *model.BackupPlan) string { return r.ID }).Since(7)
+	Backups     = Define("backups", func(r *model.Backup) string { return r.ID }).Since(7)
 
 	// DefaultNetworks are by Key(account, region).
 	DefaultNetworks  = Define("default_networks", func(r *model.DefaultNetwork) string { return r.ID })

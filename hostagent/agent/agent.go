@@ -129,14 +129,16 @@ type Agent struct {
 	boots    *loop.Loop[string]
 	volumes  *loop.Loop[string]
 	consoles *loop.Loop[string]
-	steps    *steps
-	refusals refusals
-	lease    hostLease
-	mover    *migrate.Mover
-	watches  watches
-	fetches  fetches
-	status   hostStatus
-	builds   firmware.Host // where the host's firmware for guests is
+	// restoring has an element for each volume that fetchRestored is fetching.
+	restoring chan struct{}
+	steps     *steps
+	refusals  refusals
+	lease     hostLease
+	mover     *migrate.Mover
+	watches   watches
+	fetches   fetches
+	status    hostStatus
+	builds    firmware.Host // where the host's firmware for guests is
 
 	unbootable unbootable
 	replugged  replugged
@@ -247,7 +249,7 @@ func New(cfg Config) (*Agent, error) {
 	a.volumes = &loop.Loop[string]{
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
-	a.snapshots, a.transfers = newSnapshots(a), newTransfers(a)
+	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
 	a.loading, a.templates = newLoading(a), newTemplates(a)
 	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
 		a.exec.Memories = memories{a, s}

@@ -2,10 +2,14 @@ package agent
 
 import (
 	"context"
+	"errors"
 	"strconv"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -13,11 +17,51 @@ import (
 
 // What `mica backup` asks of hosts.
 
+// holdWrites pauses snapshots and their removal while the repository moves.
+func (s *snapshots) holdWrites() (release func()) {
+	s.moves.Lock()
+	return s.moves.Unlock
+}
+
+func (s *snapshots) useRepository(ctx context.Context, u *agentpb.UseRepository) ([]byte, error) {
+	if s.maker == nil {
+		return nil, errNoRepository
+	}
+	used, err := s.place.Use(ctx, u, s.holdWrites)
+	if err != nil {
+		return nil, err
+	}
+	s.a.status.hint()
+	return proto.Marshal(used)
+}
+
+func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte, error) {
+	if s.maker == nil {
+		return nil, errNoRepository
+	}
+	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	return proto.Marshal(result)
+}
+
+// imageFile returns the path of an image, which is fetched from the servers if this host lacks it.
+func (s *snapshots) imageFile(ctx context.Context, digest string) (string, error) {
+	image, err := s.a.cfg.Images.Get(digest)
+	if errors.Is(err, imagestore.ErrNotFound) && s.a.cfg.FetchImage != nil {
+		if err = s.a.fetches.image(ctx, digest, localVolumes{s.a}.fetch); err == nil {
+			image, err = s.a.cfg.Images.Get(digest)
+		}
+	}
+	return image.Path, err
+}
+
 func (s *snapshots) moveRepository(ctx context.Context, place string) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
-	id, err := s.place.Move(ctx, place, func() func() { s.moves.Lock(); return s.moves.Unlock })
+	id, err := s.place.Move(ctx, place, s.holdWrites)
 	return []byte(id), err
 }
 

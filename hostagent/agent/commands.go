@@ -53,6 +53,12 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.snapshots.getBlock(ctx, k.GetBlock)
 	case *agentpb.Command_PutBlock:
 		err = a.snapshots.putBlock(ctx, k.PutBlock)
+	case *agentpb.Command_UseRepository:
+		reply.Data, err = a.snapshots.useRepository(ctx, k.UseRepository)
+	case *agentpb.Command_RepositoryCall:
+		reply.Data, err = a.snapshots.call(ctx, k.RepositoryCall)
+	case *agentpb.Command_SetAside:
+		reply.Data, err = a.setAside(ctx, k.SetAside)
 	case *agentpb.Command_MoveRepository:
 		reply.Data, err = a.snapshots.moveRepository(ctx, k.MoveRepository.Place)
 	case *agentpb.Command_KeepState:

@@ -51,7 +51,7 @@ func (l *loading) can() bool {
 
 // takes reports whether a volume that is made of a snapshot is, or is to be, used before all of that is here.
 func (l *loading) takes(want *agentpb.Volume) bool {
-	if !l.can() || want.Loading && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
+	if !l.can() || want.Loading && !want.Fetch && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
 	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may have forgotten, as after a restore of theirs

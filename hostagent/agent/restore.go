@@ -18,6 +18,9 @@ const restoreCache = 16 << 20
 // fromSnapshot makes the file of a volume that is made of a snapshot, if it is not there. Where the volume may not be used before
 // all of it is here, that takes as long as the snapshot is large, and is boot.ErrNotYet until then.
 func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) error {
+	if err := s.restoreFirmware(ctx, want); err != nil {
+		return err
+	}
 	if s.a.loading.takes(want) {
 		return s.a.loading.make(ctx, want)
 	}

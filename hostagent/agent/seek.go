@@ -211,6 +211,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer")
 	}
+	if c.Images != nil {
+		hello.Features = append(hello.Features, "backups")
+	}
 	if c.Images != nil && c.Images.HasCeph() {
 		hello.Features = append(hello.Features, "ceph")
 	}

@@ -205,10 +205,14 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
+	files, err := s.firmwareOf(want.VolumeId)
+	if err != nil {
+		return nil, err
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return &snapshot.Job{
-		Snapshot: want, LineKey: key, Passphrase: passphrase, Location: at, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
+		Snapshot: want, Files: files, LineKey: key, Passphrase: passphrase, Location: at, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
 		Begun: func() {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
 			if g.Instance == "" {
@@ -245,6 +249,7 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 	case s.final(want, err):
 		s.a.cfg.Log.Error("a snapshot could not be made", "snapshot", want.Id, "volume", want.VolumeId, "err", err)
 		status.State, status.Message = agentpb.SnapshotStatus_FAILED, err.Error()
+		s.removeFailed(ctx, want.Id)
 	default:
 		s.a.cfg.Log.Warn("a snapshot is tried again", "snapshot", want.Id, "volume", want.VolumeId, "err", err)
 		status.Message = err.Error()
@@ -252,6 +257,18 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 	}
 	s.a.reports.snapshot(status)
 	return again
+}
+
+// removeFailed frees the blocks of a snapshot that is given up. What remains is removed when the snapshot is deleted.
+func (s *snapshots) removeFailed(ctx context.Context, id string) {
+	if s.place == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	if err := s.place.RemoveFailed(ctx, id); err != nil {
+		s.a.cfg.Log.Warn("the blocks of a failed snapshot stay until it is deleted", "snapshot", id, "err", err)
+	}
 }
 
 // final reports whether a snapshot is given up after an error. One whose guest ended meanwhile is made of what the disk has
@@ -264,7 +281,7 @@ func (s *snapshots) final(want *agentpb.Snapshot, err error) bool {
 		return true
 	}
 	delete(s.begun, want.Id) // the guest's next start waits for it
-	return s.tries[want.Id] >= maxTries || slices.ContainsFunc([]error{repository.ErrFull, repository.ErrAbsent, repository.ErrNotFound, repository.ErrIncomplete, errNoVolume, snapshot.ErrTooLate},
+	return s.tries[want.Id] >= maxTries || slices.ContainsFunc([]error{repository.ErrFull, repository.ErrAbsent, repository.ErrNotFound, repository.ErrIncomplete, repository.ErrForeign, repository.ErrReadOnly, errNoVolume, snapshot.ErrTooLate},
 		func(x error) bool { return errors.Is(err, x) })
 }
 

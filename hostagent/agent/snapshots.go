@@ -26,6 +26,9 @@ type snapshots struct {
 	place *snapshot.Place // of the repository; a simulated host has one for what users send
 	loop  *loop.Loop[string]
 
+	// firmware has, by volume, the snapshot whose UEFI variables and TPM state were restored.
+	firmware sync.Map
+
 	mu sync.Mutex
 	// begun are those whose moment is fixed: their guests may write.
 	begun map[string]bool
@@ -43,7 +46,7 @@ func newSnapshots(a *Agent) *snapshots {
 	s := &snapshots{a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{}, busy: map[string]time.Time{}, collected: map[string]*agentpb.Line{}}
 	if a.cfg.Images != nil {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
-		s.place = &snapshot.Place{Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place")}
+		s.place = &snapshot.Place{Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"), Claim: filepath.Join(dir, "repository-claim.json")}
 		s.maker = &snapshot.Maker{Place: s.place, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)
 		a.exec.Ready = s.ready
@@ -115,6 +118,7 @@ func (s *snapshots) forgetVolume(id string) error {
 	if s.maker == nil {
 		return nil
 	}
+	s.firmware.Delete(id)
 	return s.maker.Forget(id)
 }
 
@@ -197,8 +201,8 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		case errors.Is(err, errKeyGone): // then nobody can read the others of the line either
 			gone, err = l.Deleted, s.maker.Discard(ctx, l)
 		}
-		if errors.Is(err, repository.ErrStale) {
-			err = nil // a newer list is on its way
+		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) {
+			err = nil // a newer list is on its way, or this is a trial restore
 		} else if err == nil {
 			s.mu.Lock()
 			s.collected[l.Id] = l

@@ -308,6 +308,8 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	case want.Deleted:
 	case want.From != nil:
 		return a.bring(ctx, want)
+	case want.Fetch && a.cfg.Images != nil:
+		return a.fetchRestored(ctx, want)
 	default:
 		return 0, a.grow(ctx, want)
 	}

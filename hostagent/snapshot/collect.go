@@ -10,7 +10,7 @@ import (
 // Collect removes what the deleted snapshots of a line alone have, and returns those of which nothing
 // is left. The line's blocks are sealed with the key.
 func (m *Maker) Collect(ctx context.Context, l *agentpb.Line, key []byte) (gone []string, err error) {
-	r, err := m.Place.Repository(ctx)
+	r, err := m.Place.forDeleting(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +33,7 @@ func (m *Maker) Collect(ctx context.Context, l *agentpb.Line, key []byte) (gone 
 // Discard removes all that is in the folders of a line's deleted snapshots. Others may refer to it: it is for a line that nobody
 // has the key of any more.
 func (m *Maker) Discard(ctx context.Context, l *agentpb.Line) error {
-	r, err := m.Place.Repository(ctx)
+	r, err := m.Place.forDeleting(ctx)
 	if err != nil {
 		return err
 	}

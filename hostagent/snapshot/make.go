@@ -35,6 +35,8 @@ type Job struct {
 	// Passphrase is that of the file; empty: it is not encrypted.
 	Passphrase hypervisor.Passphrase
 	Scratch    string // path for what the guest overwrites meanwhile
+	// Files are stored with the snapshot: the UEFI variables and the TPM state.
+	Files map[string][]byte
 	// Written says that the guest may have written since the moment that the snapshot is of.
 	Written bool
 
@@ -170,7 +172,7 @@ func whileWanted(ctx context.Context, j *Job, end context.CancelCauseFunc) {
 }
 
 func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repository.Line, j *Job, v hypervisor.View) (*repository.Manifest, error) {
-	out, err := writeDisk(ctx, line, j.Id, j.Parent, v, j.Progress)
+	out, err := writeDisk(ctx, line, j, j.Parent, v)
 	var damaged *repository.DamagedError
 	if j.Parent != "" && (errors.As(err, &damaged) || errors.Is(err, repository.ErrNotFound)) {
 		m.Log.Error("a snapshot is damaged: the next one is made without it", "snapshot", j.Parent, "err", err)
@@ -178,12 +180,12 @@ func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repos
 			return nil, err
 		}
 		v.Bitmap = ""
-		return writeDisk(ctx, line, j.Id, "", v, j.Progress)
+		return writeDisk(ctx, line, j, "", v)
 	}
 	return out, err
 }
 
-func writeDisk(ctx context.Context, line *repository.Line, id, parent string, v hypervisor.View, progress func(percent int)) (*repository.Manifest, error) {
+func writeDisk(ctx context.Context, line *repository.Line, j *Job, parent string, v hypervisor.View) (*repository.Manifest, error) {
 	disk, err := blocks.Dial(ctx, v.Socket, v.Export, v.Bitmap)
 	if err != nil {
 		return nil, err
@@ -191,8 +193,8 @@ func writeDisk(ctx context.Context, line *repository.Line, id, parent string, v 
 	defer func() { _ = disk.Close() }()
 	size := disk.Size()
 	return line.Write(ctx, repository.New{
-		Snapshot: id, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
-		Progress: func(at int64) { progress(int(at * 100 / size)) },
+		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
+		Progress: func(at int64) { j.Progress(int(at * 100 / size)) },
 	}, disk)
 }
 

@@ -19,9 +19,12 @@ type Place struct {
 	Location string // a folder's path, or a bucket's URL
 	Known    string // file that remembers which repository was there
 	Moved    string // file that has the place to which the repository was moved; it counts before Location
+	Claim    string // file that names the repository of the backups; it counts before all others
 
-	mu   sync.Mutex
-	open *repository.Repository
+	using sync.Mutex // is held during Use
+	mu    sync.Mutex
+	open  *repository.Repository
+	claim claim
 }
 
 // Repository returns the repository, or says what is the matter with it.
@@ -30,6 +33,14 @@ func (p *Place) Repository(ctx context.Context) (*repository.Repository, error) 
 	defer p.mu.Unlock()
 	if p.open != nil {
 		return p.open, nil
+	}
+	var err error
+	if p.claim, err = p.readClaim(); err != nil {
+		return nil, err
+	} else if p.claim.ID != "" {
+		p.Location = p.claim.Place
+		p.open, err = p.claim.open(ctx)
+		return p.open, err
 	}
 	if b, err := os.ReadFile(p.Moved); err == nil {
 		p.Location = string(b)
@@ -61,12 +72,15 @@ func (p *Place) Repository(ctx context.Context) (*repository.Repository, error) 
 // meanwhile takes room on the host.
 const patience = 5 * time.Minute
 
-// reach waits for a repository that is away.
+// reach returns the repository for adding a snapshot. It waits for one that is away.
 func (p *Place) reach(ctx context.Context) (*repository.Repository, error) {
 	for begun := time.Now(); ; {
 		r, err := p.Repository(ctx)
 		if err == nil {
 			err = r.Reach(ctx)
+		}
+		if err == nil {
+			err = p.writable(ctx, r, false)
 		}
 		if err == nil || !errors.Is(err, repository.ErrAbsent) || time.Since(begun) > patience {
 			return r, err

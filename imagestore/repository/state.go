@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// states is the folder of what is kept beside snapshots, such as the state of the servers that know their keys.
+// states is the folder of the servers' saved states.
 const states = "mica-state"
 
-// PutState seals something, and keeps it beside the snapshots. Names that sort later are newer: of those before the last
-// keep are deleted.
+// PutState seals a state with the line's key, saves it, and deletes all but the newest keep states. Servers whose
+// schema is older than 7 ask for it.
 func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) error {
 	if err := valid(name); err != nil {
 		return err
@@ -26,14 +26,14 @@ func (l *Line) PutState(ctx context.Context, name string, b []byte, keep int) er
 		return err
 	}
 	for _, old := range all[:max(0, len(all)-keep)] {
-		if err := l.blobs.Delete(ctx, states+"/"+old); err != nil {
+		if err := l.DeleteState(ctx, old); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// States returns the names of what PutState kept, the newest last.
+// States returns the names of the saved states, the newest last.
 func (r *Repository) States(ctx context.Context) (out []string, err error) {
 	for name, err := range r.blobs.List(ctx, states) {
 		if err != nil {
@@ -47,7 +47,29 @@ func (r *Repository) States(ctx context.Context) (out []string, err error) {
 	return out, nil
 }
 
-// State returns what PutState kept under a name.
-func (l *Line) State(ctx context.Context, name string) ([]byte, error) {
-	return l.get(ctx, states+"/"+name)
+// PutSealedState durably saves a state that the servers have sealed.
+func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []byte) error {
+	if err := valid(name); err != nil {
+		return err
+	}
+	if err := r.blobs.Put(ctx, states+"/"+name, sealed); err != nil {
+		return err
+	}
+	return r.blobs.Sync(ctx)
+}
+
+// SealedState returns a saved state as it is stored.
+func (r *Repository) SealedState(ctx context.Context, name string) ([]byte, error) {
+	if err := valid(name); err != nil {
+		return nil, err
+	}
+	return r.blobs.Get(ctx, states+"/"+name)
+}
+
+// DeleteState removes a saved state.
+func (r *Repository) DeleteState(ctx context.Context, name string) error {
+	if err := valid(name); err != nil {
+		return err
+	}
+	return r.blobs.Delete(ctx, states+"/"+name)
 }

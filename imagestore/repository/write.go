@@ -107,7 +107,7 @@ func (w *writer) finish(ctx context.Context) error {
 		}
 	}
 	var err error
-	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.Files); err != nil {
+	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.New.Files); err != nil {
 		return err
 	}
 	b, err := json.Marshal(w.m)

@@ -57,6 +57,8 @@ const (
 	ExportImage     = "export-ami"
 	Template        = "template" // of a fast launch
 	Server          = "server"
+	Backup          = "backup"
+	Cloud           = "cloud" // the owner of a repository
 )
 
 // digits is how many hexadecimal digits follow the dash, and shared how many of them an

@@ -3437,6 +3437,10 @@ type Volume struct {
 	// loading says that the host may use the volume before all of its snapshot is here: the servers keep that until the volume's
 	// status says that nothing is lacking.
 	Loading bool `protobuf:"varint,390,opt,name=loading,proto3" json:"loading,omitempty"`
+	// restored says that the volume also gets the UEFI variables and the TPM state that its snapshot carries. With fetch
+	// the host fetches all of it at once, with or without a guest.
+	Restored bool `protobuf:"varint,700,opt,name=restored,proto3" json:"restored,omitempty"`
+	Fetch    bool `protobuf:"varint,701,opt,name=fetch,proto3" json:"fetch,omitempty"`
 	// from is set while the volume's file is on another host and is to come here. It is copied
 	// whole, and its status says when it has arrived; guests that have the volume wait for it.
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
@@ -3564,6 +3568,20 @@ func (x *Volume) GetEncrypted() bool {
 func (x *Volume) GetLoading() bool {
 	if x != nil {
 		return x.Loading
+	}
+	return false
+}
+
+func (x *Volume) GetRestored() bool {
+	if x != nil {
+		return x.Restored
+	}
+	return false
+}
+
+func (x *Volume) GetFetch() bool {
+	if x != nil {
+		return x.Fetch
 	}
 	return false
 }
@@ -6260,6 +6278,9 @@ type Command struct {
 	//	*Command_OpenTunnel
 	//	*Command_Screenshot
 	//	*Command_Diagnose
+	//	*Command_UseRepository
+	//	*Command_RepositoryCall
+	//	*Command_SetAside
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6471,6 +6492,33 @@ func (x *Command) GetDiagnose() *Diagnose {
 	return nil
 }
 
+func (x *Command) GetUseRepository() *UseRepository {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_UseRepository); ok {
+			return x.UseRepository
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRepositoryCall() *RepositoryCall {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_RepositoryCall); ok {
+			return x.RepositoryCall
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetSetAside() *SetAside {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_SetAside); ok {
+			return x.SetAside
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -6547,6 +6595,18 @@ type Command_Diagnose struct {
 	Diagnose *Diagnose `protobuf:"bytes,501,opt,name=diagnose,proto3,oneof"`
 }
 
+type Command_UseRepository struct {
+	UseRepository *UseRepository `protobuf:"bytes,700,opt,name=use_repository,json=useRepository,proto3,oneof"`
+}
+
+type Command_RepositoryCall struct {
+	RepositoryCall *RepositoryCall `protobuf:"bytes,701,opt,name=repository_call,json=repositoryCall,proto3,oneof"`
+}
+
+type Command_SetAside struct {
+	SetAside *SetAside `protobuf:"bytes,702,opt,name=set_aside,json=setAside,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -6582,6 +6642,12 @@ func (*Command_OpenTunnel) isCommand_Kind() {}
 func (*Command_Screenshot) isCommand_Kind() {}
 
 func (*Command_Diagnose) isCommand_Kind() {}
+
+func (*Command_UseRepository) isCommand_Kind() {}
+
+func (*Command_RepositoryCall) isCommand_Kind() {}
+
+func (*Command_SetAside) isCommand_Kind() {}
 
 // Screenshot asks for a picture of a guest's screen. The reply's data is a JPEG.
 type Screenshot struct {
@@ -6710,6 +6776,487 @@ func (x *ReadVariables) GetInstanceId() string {
 	return ""
 }
 
+// UseRepository has the host keep its snapshots in the repository of the backups, and copy there the snapshots that it
+// has. The reply's data is a RepositoryUsed. Repeating it gives the same reply.
+type UseRepository struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
+	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"` // of the repository that must be at the place; the host creates none
+	// The host deletes only while the repository's owner is owner. It adds snapshots also while the owner is former_owner.
+	Owner         string `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`
+	FormerOwner   string `protobuf:"bytes,4,opt,name=former_owner,json=formerOwner,proto3" json:"former_owner,omitempty"`
+	ReadOnly      bool   `protobuf:"varint,5,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UseRepository) Reset() {
+	*x = UseRepository{}
+	mi := &file_agent_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UseRepository) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UseRepository) ProtoMessage() {}
+
+func (x *UseRepository) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
+func (*UseRepository) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *UseRepository) GetPlace() string {
+	if x != nil {
+		return x.Place
+	}
+	return ""
+}
+
+func (x *UseRepository) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *UseRepository) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *UseRepository) GetFormerOwner() string {
+	if x != nil {
+		return x.FormerOwner
+	}
+	return ""
+}
+
+func (x *UseRepository) GetReadOnly() bool {
+	if x != nil {
+		return x.ReadOnly
+	}
+	return false
+}
+
+type RepositoryUsed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Copied        []string               `protobuf:"bytes,1,rep,name=copied,proto3" json:"copied,omitempty"`                                                                       // ids of the host's earlier repositories whose content is in this one now
+	Left          map[string]string      `protobuf:"bytes,2,rep,name=left,proto3" json:"left,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by id, why the content of an earlier repository could not be copied
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryUsed) Reset() {
+	*x = RepositoryUsed{}
+	mi := &file_agent_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryUsed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryUsed) ProtoMessage() {}
+
+func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
+func (*RepositoryUsed) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *RepositoryUsed) GetCopied() []string {
+	if x != nil {
+		return x.Copied
+	}
+	return nil
+}
+
+func (x *RepositoryUsed) GetLeft() map[string]string {
+	if x != nil {
+		return x.Left
+	}
+	return nil
+}
+
+// RepositoryCall is one operation on a repository. The reply's data is a RepositoryResult.
+type RepositoryCall struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
+	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`       // of the repository that must be at the place; empty accepts any
+	Owner string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"` // operations that write or delete fail unless this cloud owns the repository
+	// Types that are valid to be assigned to Operation:
+	//
+	//	*RepositoryCall_Inspect_
+	//	*RepositoryCall_Claim_
+	//	*RepositoryCall_PutState_
+	//	*RepositoryCall_GetState
+	//	*RepositoryCall_Delete_
+	//	*RepositoryCall_Check_
+	//	*RepositoryCall_StoreImage_
+	//	*RepositoryCall_Mirror_
+	Operation     isRepositoryCall_Operation `protobuf_oneof:"operation"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall) Reset() {
+	*x = RepositoryCall{}
+	mi := &file_agent_proto_msgTypes[71]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall) ProtoMessage() {}
+
+func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[71]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
+func (*RepositoryCall) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71}
+}
+
+func (x *RepositoryCall) GetPlace() string {
+	if x != nil {
+		return x.Place
+	}
+	return ""
+}
+
+func (x *RepositoryCall) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *RepositoryCall) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *RepositoryCall) GetOperation() isRepositoryCall_Operation {
+	if x != nil {
+		return x.Operation
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetInspect() *RepositoryCall_Inspect {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Inspect_); ok {
+			return x.Inspect
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetClaim() *RepositoryCall_Claim {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Claim_); ok {
+			return x.Claim
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetPutState() *RepositoryCall_PutState {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_PutState_); ok {
+			return x.PutState
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetGetState() string {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_GetState); ok {
+			return x.GetState
+		}
+	}
+	return ""
+}
+
+func (x *RepositoryCall) GetDelete() *RepositoryCall_Delete {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Delete_); ok {
+			return x.Delete
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetCheck() *RepositoryCall_Check {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Check_); ok {
+			return x.Check
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetStoreImage() *RepositoryCall_StoreImage {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_StoreImage_); ok {
+			return x.StoreImage
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetMirror() *RepositoryCall_Mirror {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_Mirror_); ok {
+			return x.Mirror
+		}
+	}
+	return nil
+}
+
+type isRepositoryCall_Operation interface {
+	isRepositoryCall_Operation()
+}
+
+type RepositoryCall_Inspect_ struct {
+	Inspect *RepositoryCall_Inspect `protobuf:"bytes,4,opt,name=inspect,proto3,oneof"`
+}
+
+type RepositoryCall_Claim_ struct {
+	Claim *RepositoryCall_Claim `protobuf:"bytes,5,opt,name=claim,proto3,oneof"`
+}
+
+type RepositoryCall_PutState_ struct {
+	PutState *RepositoryCall_PutState `protobuf:"bytes,6,opt,name=put_state,json=putState,proto3,oneof"`
+}
+
+type RepositoryCall_GetState struct {
+	GetState string `protobuf:"bytes,7,opt,name=get_state,json=getState,proto3,oneof"` // its name
+}
+
+type RepositoryCall_Delete_ struct {
+	Delete *RepositoryCall_Delete `protobuf:"bytes,8,opt,name=delete,proto3,oneof"`
+}
+
+type RepositoryCall_Check_ struct {
+	Check *RepositoryCall_Check `protobuf:"bytes,9,opt,name=check,proto3,oneof"`
+}
+
+type RepositoryCall_StoreImage_ struct {
+	StoreImage *RepositoryCall_StoreImage `protobuf:"bytes,10,opt,name=store_image,json=storeImage,proto3,oneof"`
+}
+
+type RepositoryCall_Mirror_ struct {
+	Mirror *RepositoryCall_Mirror `protobuf:"bytes,11,opt,name=mirror,proto3,oneof"`
+}
+
+func (*RepositoryCall_Inspect_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_Claim_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_PutState_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_GetState) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_Delete_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_Check_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_StoreImage_) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_Mirror_) isRepositoryCall_Operation() {}
+
+type RepositoryResult struct {
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Id           string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Owner        string                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"`
+	States       []string               `protobuf:"bytes,3,rep,name=states,proto3" json:"states,omitempty"`
+	HasSnapshots bool                   `protobuf:"varint,4,opt,name=has_snapshots,json=hasSnapshots,proto3" json:"has_snapshots,omitempty"`
+	Sealed       []byte                 `protobuf:"bytes,5,opt,name=sealed,proto3" json:"sealed,omitempty"`
+	// damage says what is missing or altered. Other failures are errors of the command.
+	Damage        string `protobuf:"bytes,6,opt,name=damage,proto3" json:"damage,omitempty"`
+	Read          int64  `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`       // bytes
+	Skipped       bool   `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"` // some blocks were listed and not read
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryResult) Reset() {
+	*x = RepositoryResult{}
+	mi := &file_agent_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryResult) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryResult) ProtoMessage() {}
+
+func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
+func (*RepositoryResult) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *RepositoryResult) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *RepositoryResult) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *RepositoryResult) GetStates() []string {
+	if x != nil {
+		return x.States
+	}
+	return nil
+}
+
+func (x *RepositoryResult) GetHasSnapshots() bool {
+	if x != nil {
+		return x.HasSnapshots
+	}
+	return false
+}
+
+func (x *RepositoryResult) GetSealed() []byte {
+	if x != nil {
+		return x.Sealed
+	}
+	return nil
+}
+
+func (x *RepositoryResult) GetDamage() string {
+	if x != nil {
+		return x.Damage
+	}
+	return ""
+}
+
+func (x *RepositoryResult) GetRead() int64 {
+	if x != nil {
+		return x.Read
+	}
+	return 0
+}
+
+func (x *RepositoryResult) GetSkipped() bool {
+	if x != nil {
+		return x.Skipped
+	}
+	return false
+}
+
+// SetAside has the host rename the files or Ceph images that it holds of volumes which are not assigned to it. The
+// reply's data lists the volumes that it found, separated by spaces.
+type SetAside struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Volumes       []string               `protobuf:"bytes,1,rep,name=volumes,proto3" json:"volumes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetAside) Reset() {
+	*x = SetAside{}
+	mi := &file_agent_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetAside) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetAside) ProtoMessage() {}
+
+func (x *SetAside) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
+func (*SetAside) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *SetAside) GetVolumes() []string {
+	if x != nil {
+		return x.Volumes
+	}
+	return nil
+}
+
 // MoveRepository has the host keep its snapshots elsewhere from now on, with those that it has. The reply's data is the id of
 // the repository there.
 type MoveRepository struct {
@@ -6721,7 +7268,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6733,7 +7280,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6746,7 +7293,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -6769,7 +7316,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6781,7 +7328,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6794,7 +7341,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *KeepState) GetName() string {
@@ -6839,7 +7386,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6851,7 +7398,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6864,7 +7411,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -6911,7 +7458,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6923,7 +7470,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6936,7 +7483,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -6992,7 +7539,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7004,7 +7551,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7017,7 +7564,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -7053,7 +7600,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7065,7 +7612,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7078,7 +7625,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -7115,7 +7662,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7127,7 +7674,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7140,7 +7687,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -7182,7 +7729,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7194,7 +7741,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7207,7 +7754,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -7234,7 +7781,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7246,7 +7793,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7259,7 +7806,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -7286,7 +7833,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7298,7 +7845,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7311,7 +7858,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -7339,7 +7886,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7351,7 +7898,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7364,7 +7911,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -7394,7 +7941,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7406,7 +7953,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7419,7 +7966,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -7459,7 +8006,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7471,7 +8018,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7484,7 +8031,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -7511,7 +8058,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7523,7 +8070,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7536,7 +8083,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -7610,7 +8157,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7622,7 +8169,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7635,7 +8182,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -7693,7 +8240,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7705,7 +8252,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7718,7 +8265,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -7760,7 +8307,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7772,7 +8319,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7785,7 +8332,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Watch) GetName() string {
@@ -7848,7 +8395,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7860,7 +8407,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7873,7 +8420,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *EndWatch) GetName() string {
@@ -7906,7 +8453,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7918,7 +8465,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7931,7 +8478,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -7996,7 +8543,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8008,7 +8555,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8021,7 +8568,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Sighting) GetLink() string {
@@ -8064,7 +8611,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8076,7 +8623,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8089,7 +8636,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -8133,7 +8680,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8145,7 +8692,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8158,7 +8705,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -8208,7 +8755,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8220,7 +8767,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8233,7 +8780,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Visitor) GetHostId() string {
@@ -8265,7 +8812,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8277,7 +8824,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8290,7 +8837,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 type TrustReply struct {
@@ -8302,7 +8849,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8314,7 +8861,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8327,7 +8874,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -8348,7 +8895,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8360,7 +8907,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8373,7 +8920,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -8405,7 +8952,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8417,7 +8964,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8430,7 +8977,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -8486,7 +9033,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8498,7 +9045,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8511,7 +9058,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -8541,7 +9088,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8553,7 +9100,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8566,7 +9113,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -8609,7 +9156,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8621,7 +9168,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8729,7 +9276,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8741,7 +9288,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8817,7 +9364,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8829,7 +9376,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8876,7 +9423,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8888,7 +9435,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8932,7 +9479,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8944,7 +9491,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9018,7 +9565,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9030,7 +9577,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9115,7 +9662,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9127,7 +9674,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9189,7 +9736,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9201,7 +9748,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9236,6 +9783,423 @@ func (x *NodeStatus_Health) GetText() string {
 		return x.Text
 	}
 	return ""
+}
+
+// Inspect returns the id, the owner and the names of the saved states.
+type RepositoryCall_Inspect struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Create        bool                   `protobuf:"varint,1,opt,name=create,proto3" json:"create,omitempty"`       // a repository is created if the place has none
+	Snapshots     bool                   `protobuf:"varint,2,opt,name=snapshots,proto3" json:"snapshots,omitempty"` // also say whether it holds snapshots
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Inspect) Reset() {
+	*x = RepositoryCall_Inspect{}
+	mi := &file_agent_proto_msgTypes[120]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Inspect) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Inspect) ProtoMessage() {}
+
+func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[120]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 0}
+}
+
+func (x *RepositoryCall_Inspect) GetCreate() bool {
+	if x != nil {
+		return x.Create
+	}
+	return false
+}
+
+func (x *RepositoryCall_Inspect) GetSnapshots() bool {
+	if x != nil {
+		return x.Snapshots
+	}
+	return false
+}
+
+// Claim makes owner the owner, if the owner is still previous.
+type RepositoryCall_Claim struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Previous      string                 `protobuf:"bytes,1,opt,name=previous,proto3" json:"previous,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Claim) Reset() {
+	*x = RepositoryCall_Claim{}
+	mi := &file_agent_proto_msgTypes[121]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Claim) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Claim) ProtoMessage() {}
+
+func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[121]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 1}
+}
+
+func (x *RepositoryCall_Claim) GetPrevious() string {
+	if x != nil {
+		return x.Previous
+	}
+	return ""
+}
+
+type RepositoryCall_PutState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Sealed        []byte                 `protobuf:"bytes,2,opt,name=sealed,proto3" json:"sealed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_PutState) Reset() {
+	*x = RepositoryCall_PutState{}
+	mi := &file_agent_proto_msgTypes[122]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_PutState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_PutState) ProtoMessage() {}
+
+func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[122]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 2}
+}
+
+func (x *RepositoryCall_PutState) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RepositoryCall_PutState) GetSealed() []byte {
+	if x != nil {
+		return x.Sealed
+	}
+	return nil
+}
+
+type RepositoryCall_Delete struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	States        []string               `protobuf:"bytes,1,rep,name=states,proto3" json:"states,omitempty"`
+	Folders       []string               `protobuf:"bytes,2,rep,name=folders,proto3" json:"folders,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Delete) Reset() {
+	*x = RepositoryCall_Delete{}
+	mi := &file_agent_proto_msgTypes[123]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Delete) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Delete) ProtoMessage() {}
+
+func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[123]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 3}
+}
+
+func (x *RepositoryCall_Delete) GetStates() []string {
+	if x != nil {
+		return x.States
+	}
+	return nil
+}
+
+func (x *RepositoryCall_Delete) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+// Check reads a snapshot or an image back. Without a key it only looks for the manifest.
+type RepositoryCall_Check struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
+	Key           []byte                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Base          string                 `protobuf:"bytes,3,opt,name=base,proto3" json:"base,omitempty"`        // a checked snapshot whose blocks need not be read again
+	Quick         bool                   `protobuf:"varint,4,opt,name=quick,proto3" json:"quick,omitempty"`     // blocks are listed and not read
+	Discard       bool                   `protobuf:"varint,5,opt,name=discard,proto3" json:"discard,omitempty"` // a damaged part is deleted, so that it is copied again
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Check) Reset() {
+	*x = RepositoryCall_Check{}
+	mi := &file_agent_proto_msgTypes[124]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Check) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Check) ProtoMessage() {}
+
+func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[124]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 4}
+}
+
+func (x *RepositoryCall_Check) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Check) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *RepositoryCall_Check) GetBase() string {
+	if x != nil {
+		return x.Base
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Check) GetQuick() bool {
+	if x != nil {
+		return x.Quick
+	}
+	return false
+}
+
+func (x *RepositoryCall_Check) GetDiscard() bool {
+	if x != nil {
+		return x.Discard
+	}
+	return false
+}
+
+// StoreImage stores the file of an imported image and reads it back. With reuse, a copy whose blocks all exist is kept.
+type RepositoryCall_StoreImage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Digest        string                 `protobuf:"bytes,1,opt,name=digest,proto3" json:"digest,omitempty"`
+	Folder        string                 `protobuf:"bytes,2,opt,name=folder,proto3" json:"folder,omitempty"`
+	Key           []byte                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	Reuse         bool                   `protobuf:"varint,4,opt,name=reuse,proto3" json:"reuse,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_StoreImage) Reset() {
+	*x = RepositoryCall_StoreImage{}
+	mi := &file_agent_proto_msgTypes[125]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_StoreImage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_StoreImage) ProtoMessage() {}
+
+func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[125]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 5}
+}
+
+func (x *RepositoryCall_StoreImage) GetDigest() string {
+	if x != nil {
+		return x.Digest
+	}
+	return ""
+}
+
+func (x *RepositoryCall_StoreImage) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *RepositoryCall_StoreImage) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *RepositoryCall_StoreImage) GetReuse() bool {
+	if x != nil {
+		return x.Reuse
+	}
+	return false
+}
+
+// Mirror copies folders and all states to a second repository, and deletes its other folders except keep.
+type RepositoryCall_Mirror struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Place         string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Folders       []string               `protobuf:"bytes,3,rep,name=folders,proto3" json:"folders,omitempty"`
+	Keep          []string               `protobuf:"bytes,4,rep,name=keep,proto3" json:"keep,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Mirror) Reset() {
+	*x = RepositoryCall_Mirror{}
+	mi := &file_agent_proto_msgTypes[126]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Mirror) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Mirror) ProtoMessage() {}
+
+func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[126]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{71, 6}
+}
+
+func (x *RepositoryCall_Mirror) GetPlace() string {
+	if x != nil {
+		return x.Place
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Mirror) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Mirror) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+func (x *RepositoryCall_Mirror) GetKeep() []string {
+	if x != nil {
+		return x.Keep
+	}
+	return nil
 }
 
 var File_agent_proto protoreflect.FileDescriptor
@@ -9626,7 +10590,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xbe\x03\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xf2\x03\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -9641,7 +10605,9 @@ const file_agent_proto_rawDesc = "" +
 	"\bsnapshot\x18\xa2\x02 \x01(\tR\bsnapshot\x12\"\n" +
 	"\fsnapshot_key\x18\xa3\x02 \x01(\fR\vsnapshotKey\x12\x1d\n" +
 	"\tencrypted\x18\xca\x02 \x01(\bR\tencrypted\x12\x19\n" +
-	"\aloading\x18\x86\x03 \x01(\bR\aloading\x12.\n" +
+	"\aloading\x18\x86\x03 \x01(\bR\aloading\x12\x1b\n" +
+	"\brestored\x18\xbc\x05 \x01(\bR\brestored\x12\x15\n" +
+	"\x05fetch\x18\xbd\x05 \x01(\bR\x05fetch\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
 	"\n" +
@@ -9892,7 +10858,8 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xea\b\n" +
+	"\x04GONE\x10\x03\"\xb6\n" +
+	"\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -9918,7 +10885,10 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"screenshot\x18\xf4\x03 \x01(\v2\x19.mica.agent.v1.ScreenshotH\x00R\n" +
 	"screenshot\x126\n" +
-	"\bdiagnose\x18\xf5\x03 \x01(\v2\x17.mica.agent.v1.DiagnoseH\x00R\bdiagnoseB\x06\n" +
+	"\bdiagnose\x18\xf5\x03 \x01(\v2\x17.mica.agent.v1.DiagnoseH\x00R\bdiagnose\x12F\n" +
+	"\x0euse_repository\x18\xbc\x05 \x01(\v2\x1c.mica.agent.v1.UseRepositoryH\x00R\ruseRepository\x12I\n" +
+	"\x0frepository_call\x18\xbd\x05 \x01(\v2\x1d.mica.agent.v1.RepositoryCallH\x00R\x0erepositoryCall\x127\n" +
+	"\tset_aside\x18\xbe\x05 \x01(\v2\x17.mica.agent.v1.SetAsideH\x00R\bsetAsideB\x06\n" +
 	"\x04kind\"-\n" +
 	"\n" +
 	"Screenshot\x12\x1f\n" +
@@ -9928,7 +10898,73 @@ const file_agent_proto_rawDesc = "" +
 	"\bDiagnose\"1\n" +
 	"\rReadVariables\x12 \n" +
 	"\vinstance_id\x18\xae\x03 \x01(\tR\n" +
-	"instanceId\"'\n" +
+	"instanceId\"\x8b\x01\n" +
+	"\rUseRepository\x12\x14\n" +
+	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05owner\x18\x03 \x01(\tR\x05owner\x12!\n" +
+	"\fformer_owner\x18\x04 \x01(\tR\vformerOwner\x12\x1b\n" +
+	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\x9e\x01\n" +
+	"\x0eRepositoryUsed\x12\x16\n" +
+	"\x06copied\x18\x01 \x03(\tR\x06copied\x12;\n" +
+	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x1a7\n" +
+	"\tLeftEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xde\b\n" +
+	"\x0eRepositoryCall\x12\x14\n" +
+	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05owner\x18\x03 \x01(\tR\x05owner\x12A\n" +
+	"\ainspect\x18\x04 \x01(\v2%.mica.agent.v1.RepositoryCall.InspectH\x00R\ainspect\x12;\n" +
+	"\x05claim\x18\x05 \x01(\v2#.mica.agent.v1.RepositoryCall.ClaimH\x00R\x05claim\x12E\n" +
+	"\tput_state\x18\x06 \x01(\v2&.mica.agent.v1.RepositoryCall.PutStateH\x00R\bputState\x12\x1d\n" +
+	"\tget_state\x18\a \x01(\tH\x00R\bgetState\x12>\n" +
+	"\x06delete\x18\b \x01(\v2$.mica.agent.v1.RepositoryCall.DeleteH\x00R\x06delete\x12;\n" +
+	"\x05check\x18\t \x01(\v2#.mica.agent.v1.RepositoryCall.CheckH\x00R\x05check\x12K\n" +
+	"\vstore_image\x18\n" +
+	" \x01(\v2(.mica.agent.v1.RepositoryCall.StoreImageH\x00R\n" +
+	"storeImage\x12>\n" +
+	"\x06mirror\x18\v \x01(\v2$.mica.agent.v1.RepositoryCall.MirrorH\x00R\x06mirror\x1a?\n" +
+	"\aInspect\x12\x16\n" +
+	"\x06create\x18\x01 \x01(\bR\x06create\x12\x1c\n" +
+	"\tsnapshots\x18\x02 \x01(\bR\tsnapshots\x1a#\n" +
+	"\x05Claim\x12\x1a\n" +
+	"\bprevious\x18\x01 \x01(\tR\bprevious\x1a6\n" +
+	"\bPutState\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06sealed\x18\x02 \x01(\fR\x06sealed\x1a:\n" +
+	"\x06Delete\x12\x16\n" +
+	"\x06states\x18\x01 \x03(\tR\x06states\x12\x18\n" +
+	"\afolders\x18\x02 \x03(\tR\afolders\x1au\n" +
+	"\x05Check\x12\x16\n" +
+	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\fR\x03key\x12\x12\n" +
+	"\x04base\x18\x03 \x01(\tR\x04base\x12\x14\n" +
+	"\x05quick\x18\x04 \x01(\bR\x05quick\x12\x18\n" +
+	"\adiscard\x18\x05 \x01(\bR\adiscard\x1ad\n" +
+	"\n" +
+	"StoreImage\x12\x16\n" +
+	"\x06digest\x18\x01 \x01(\tR\x06digest\x12\x16\n" +
+	"\x06folder\x18\x02 \x01(\tR\x06folder\x12\x10\n" +
+	"\x03key\x18\x03 \x01(\fR\x03key\x12\x14\n" +
+	"\x05reuse\x18\x04 \x01(\bR\x05reuse\x1a\\\n" +
+	"\x06Mirror\x12\x14\n" +
+	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x18\n" +
+	"\afolders\x18\x03 \x03(\tR\afolders\x12\x12\n" +
+	"\x04keep\x18\x04 \x03(\tR\x04keepB\v\n" +
+	"\toperation\"\xd3\x01\n" +
+	"\x10RepositoryResult\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
+	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
+	"\x06states\x18\x03 \x03(\tR\x06states\x12#\n" +
+	"\rhas_snapshots\x18\x04 \x01(\bR\fhasSnapshots\x12\x16\n" +
+	"\x06sealed\x18\x05 \x01(\fR\x06sealed\x12\x16\n" +
+	"\x06damage\x18\x06 \x01(\tR\x06damage\x12\x12\n" +
+	"\x04read\x18\a \x01(\x03R\x04read\x12\x18\n" +
+	"\askipped\x18\b \x01(\bR\askipped\"$\n" +
+	"\bSetAside\x12\x18\n" +
+	"\avolumes\x18\x01 \x03(\tR\avolumes\"'\n" +
 	"\x0eMoveRepository\x12\x15\n" +
 	"\x05place\x18\xd4\x02 \x01(\tR\x05place\"]\n" +
 	"\tKeepState\x12\x13\n" +
@@ -10108,139 +11144,152 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 116)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 129)
 var file_agent_proto_goTypes = []any{
-	(Boot_Want)(0),               // 0: mica.agent.v1.Boot.Want
-	(Hardware_Nested)(0),         // 1: mica.agent.v1.Hardware.Nested
-	(Interface_Detach)(0),        // 2: mica.agent.v1.Interface.Detach
-	(NATStatus_State)(0),         // 3: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0),  // 4: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),      // 5: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),    // 6: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),         // 7: mica.agent.v1.Measurements
-	(*Measurement)(nil),          // 8: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),         // 9: mica.agent.v1.MeasureReply
-	(*FromAgent)(nil),            // 10: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),              // 11: mica.agent.v1.ToAgent
-	(*Redirect)(nil),             // 12: mica.agent.v1.Redirect
-	(*Servers)(nil),              // 13: mica.agent.v1.Servers
-	(*Server)(nil),               // 14: mica.agent.v1.Server
-	(*Hello)(nil),                // 15: mica.agent.v1.Hello
-	(*Welcome)(nil),              // 16: mica.agent.v1.Welcome
-	(*History)(nil),              // 17: mica.agent.v1.History
-	(*Heartbeat)(nil),            // 18: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                // 19: mica.agent.v1.Lease
-	(*Update)(nil),               // 20: mica.agent.v1.Update
-	(*Item)(nil),                 // 21: mica.agent.v1.Item
-	(*Boot)(nil),                 // 22: mica.agent.v1.Boot
-	(*Hardware)(nil),             // 23: mica.agent.v1.Hardware
-	(*Template)(nil),             // 24: mica.agent.v1.Template
-	(*TemplateStatus)(nil),       // 25: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                 // 26: mica.agent.v1.Disk
-	(*From)(nil),                 // 27: mica.agent.v1.From
-	(*To)(nil),                   // 28: mica.agent.v1.To
-	(*Interface)(nil),            // 29: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),       // 30: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),           // 31: mica.agent.v1.NATGateway
-	(*Balancer)(nil),             // 32: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),           // 33: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),             // 34: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),      // 35: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),        // 36: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),          // 37: mica.agent.v1.AddressMeta
-	(*Volume)(nil),               // 38: mica.agent.v1.Volume
-	(*KeyRequest)(nil),           // 39: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),              // 40: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),           // 41: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),             // 42: mica.agent.v1.Snapshot
-	(*Import)(nil),               // 43: mica.agent.v1.Import
-	(*Export)(nil),               // 44: mica.agent.v1.Export
-	(*Upload)(nil),               // 45: mica.agent.v1.Upload
-	(*Line)(nil),                 // 46: mica.agent.v1.Line
-	(*VPC)(nil),                  // 47: mica.agent.v1.VPC
-	(*ACL)(nil),                  // 48: mica.agent.v1.ACL
-	(*ACLEntry)(nil),             // 49: mica.agent.v1.ACLEntry
-	(*Peering)(nil),              // 50: mica.agent.v1.Peering
-	(*PrefixList)(nil),           // 51: mica.agent.v1.PrefixList
-	(*Name)(nil),                 // 52: mica.agent.v1.Name
-	(*FlowLog)(nil),              // 53: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),          // 54: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),               // 55: mica.agent.v1.Subnet
-	(*Route)(nil),                // 56: mica.agent.v1.Route
-	(*Members)(nil),              // 57: mica.agent.v1.Members
-	(*Remote)(nil),               // 58: mica.agent.v1.Remote
-	(*Group)(nil),                // 59: mica.agent.v1.Group
-	(*Neighbour)(nil),            // 60: mica.agent.v1.Neighbour
-	(*Rule)(nil),                 // 61: mica.agent.v1.Rule
-	(*Report)(nil),               // 62: mica.agent.v1.Report
-	(*KeptGuests)(nil),           // 63: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),            // 64: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),           // 65: mica.agent.v1.HostStatus
-	(*NATStatus)(nil),            // 66: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),           // 67: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),     // 68: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                 // 69: mica.agent.v1.Step
-	(*VolumeStatus)(nil),         // 70: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),       // 71: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),              // 72: mica.agent.v1.Command
-	(*Screenshot)(nil),           // 73: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),             // 74: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),        // 75: mica.agent.v1.ReadVariables
-	(*MoveRepository)(nil),       // 76: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),            // 77: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),       // 78: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),           // 79: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),            // 80: mica.agent.v1.BlockList
-	(*GetBlock)(nil),             // 81: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),             // 82: mica.agent.v1.PutBlock
-	(*EndKept)(nil),              // 83: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),        // 84: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),          // 85: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),           // 86: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),           // 87: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),          // 88: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                // 89: mica.agent.v1.Probe
-	(*ProbeResult)(nil),          // 90: mica.agent.v1.ProbeResult
-	(*Counter)(nil),              // 91: mica.agent.v1.Counter
-	(*Watch)(nil),                // 92: mica.agent.v1.Watch
-	(*EndWatch)(nil),             // 93: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),          // 94: mica.agent.v1.WatchResult
-	(*Sighting)(nil),             // 95: mica.agent.v1.Sighting
-	(*Reply)(nil),                // 96: mica.agent.v1.Reply
-	(*Chunk)(nil),                // 97: mica.agent.v1.Chunk
-	(*Visitor)(nil),              // 98: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),         // 99: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),           // 100: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),   // 101: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),      // 102: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),   // 103: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),     // 104: mica.agent.v1.ConnectKeysReply
-	nil,                          // 105: mica.agent.v1.Measurement.ValuesEntry
-	nil,                          // 106: mica.agent.v1.Balancer.AttributesEntry
-	nil,                          // 107: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),    // 108: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),       // 109: mica.agent.v1.Balancer.Route
-	(*Balancer_Condition)(nil),   // 110: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),       // 111: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil), // 112: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),       // 113: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),      // 114: mica.agent.v1.Balancer.Target
-	nil,                          // 115: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                          // 116: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                          // 117: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),    // 118: mica.agent.v1.NodeStatus.Health
-	nil,                          // 119: mica.agent.v1.Metadata.TagsEntry
-	nil,                          // 120: mica.agent.v1.Metadata.NoticesEntry
-	nil,                          // 121: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                          // 122: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
+	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
+	(Interface_Detach)(0),             // 2: mica.agent.v1.Interface.Detach
+	(NATStatus_State)(0),              // 3: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),       // 4: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),           // 5: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),         // 6: mica.agent.v1.SnapshotStatus.State
+	(*Measurements)(nil),              // 7: mica.agent.v1.Measurements
+	(*Measurement)(nil),               // 8: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),              // 9: mica.agent.v1.MeasureReply
+	(*FromAgent)(nil),                 // 10: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),                   // 11: mica.agent.v1.ToAgent
+	(*Redirect)(nil),                  // 12: mica.agent.v1.Redirect
+	(*Servers)(nil),                   // 13: mica.agent.v1.Servers
+	(*Server)(nil),                    // 14: mica.agent.v1.Server
+	(*Hello)(nil),                     // 15: mica.agent.v1.Hello
+	(*Welcome)(nil),                   // 16: mica.agent.v1.Welcome
+	(*History)(nil),                   // 17: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 18: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 19: mica.agent.v1.Lease
+	(*Update)(nil),                    // 20: mica.agent.v1.Update
+	(*Item)(nil),                      // 21: mica.agent.v1.Item
+	(*Boot)(nil),                      // 22: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 23: mica.agent.v1.Hardware
+	(*Template)(nil),                  // 24: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 25: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 26: mica.agent.v1.Disk
+	(*From)(nil),                      // 27: mica.agent.v1.From
+	(*To)(nil),                        // 28: mica.agent.v1.To
+	(*Interface)(nil),                 // 29: mica.agent.v1.Interface
+	(*PrivateAddress)(nil),            // 30: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 31: mica.agent.v1.NATGateway
+	(*Balancer)(nil),                  // 32: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 33: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 34: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 35: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 36: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 37: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 38: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 39: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 40: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 41: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 42: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 43: mica.agent.v1.Import
+	(*Export)(nil),                    // 44: mica.agent.v1.Export
+	(*Upload)(nil),                    // 45: mica.agent.v1.Upload
+	(*Line)(nil),                      // 46: mica.agent.v1.Line
+	(*VPC)(nil),                       // 47: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 48: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 49: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 50: mica.agent.v1.Peering
+	(*PrefixList)(nil),                // 51: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 52: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 53: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),               // 54: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 55: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 56: mica.agent.v1.Route
+	(*Members)(nil),                   // 57: mica.agent.v1.Members
+	(*Remote)(nil),                    // 58: mica.agent.v1.Remote
+	(*Group)(nil),                     // 59: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 60: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 61: mica.agent.v1.Rule
+	(*Report)(nil),                    // 62: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 63: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 64: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 65: mica.agent.v1.HostStatus
+	(*NATStatus)(nil),                 // 66: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 67: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 68: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 69: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 70: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 71: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 72: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 73: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 74: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),             // 75: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 76: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 77: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 78: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 79: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 80: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 81: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 82: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 83: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 84: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 85: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 86: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 87: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 88: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 89: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 90: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 91: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 92: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 93: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 94: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 95: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 96: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 97: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 98: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 99: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 100: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 101: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 102: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 103: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 104: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 105: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 106: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 107: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 108: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 109: mica.agent.v1.ConnectKeysReply
+	nil,                               // 110: mica.agent.v1.Measurement.ValuesEntry
+	nil,                               // 111: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 112: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 113: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 114: mica.agent.v1.Balancer.Route
+	(*Balancer_Condition)(nil),        // 115: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 116: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 117: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 118: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 119: mica.agent.v1.Balancer.Target
+	nil,                               // 120: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 121: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 122: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 123: mica.agent.v1.NodeStatus.Health
+	nil,                               // 124: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 125: mica.agent.v1.Metadata.NoticesEntry
+	nil,                               // 126: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 127: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 128: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 129: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 130: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 131: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 132: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 133: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 134: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 135: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	105, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	110, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	18,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	62,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	96,  // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	101, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	16,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	20,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
 	72,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
@@ -10281,15 +11330,15 @@ var file_agent_proto_depIdxs = []int32{
 	2,   // 43: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
 	29,  // 44: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
 	32,  // 45: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	106, // 46: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	108, // 47: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	112, // 48: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	107, // 49: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	117, // 50: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	119, // 51: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	111, // 46: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	113, // 47: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	117, // 48: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	112, // 49: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	122, // 50: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	124, // 51: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	36,  // 52: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	35,  // 53: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	120, // 54: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	125, // 54: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	37,  // 55: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	41,  // 56: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	45,  // 57: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
@@ -10321,59 +11370,70 @@ var file_agent_proto_depIdxs = []int32{
 	4,   // 83: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	5,   // 84: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
 	6,   // 85: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	84,  // 86: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	85,  // 87: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	88,  // 88: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	89,  // 89: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	92,  // 90: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	93,  // 91: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	83,  // 92: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	79,  // 93: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	81,  // 94: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	82,  // 95: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	76,  // 96: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	77,  // 97: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	78,  // 98: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	86,  // 99: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	89,  // 86: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	90,  // 87: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	93,  // 88: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	94,  // 89: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	97,  // 90: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	98,  // 91: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	88,  // 92: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	84,  // 93: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	86,  // 94: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	87,  // 95: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	81,  // 96: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	82,  // 97: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	83,  // 98: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	91,  // 99: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
 	75,  // 100: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	87,  // 101: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	92,  // 101: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
 	73,  // 102: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
 	74,  // 103: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	91,  // 104: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	95,  // 105: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	91,  // 106: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	98,  // 107: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	121, // 108: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	122, // 109: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	109, // 110: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	115, // 111: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	110, // 112: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	111, // 113: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	116, // 114: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	113, // 115: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	114, // 116: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	118, // 117: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 118: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	97,  // 119: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	101, // 120: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	97,  // 121: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	99,  // 122: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	39,  // 123: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	103, // 124: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 125: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 126: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	97,  // 127: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	102, // 128: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	97,  // 129: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	100, // 130: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	40,  // 131: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	104, // 132: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 133: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	126, // [126:134] is the sub-list for method output_type
-	118, // [118:126] is the sub-list for method input_type
-	118, // [118:118] is the sub-list for extension type_name
-	118, // [118:118] is the sub-list for extension extendee
-	0,   // [0:118] is the sub-list for field type_name
+	76,  // 104: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	78,  // 105: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	80,  // 106: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	126, // 107: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	127, // 108: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	128, // 109: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	129, // 110: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	130, // 111: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	131, // 112: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	132, // 113: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	133, // 114: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	96,  // 115: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	100, // 116: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	96,  // 117: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	103, // 118: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	134, // 119: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	135, // 120: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	114, // 121: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	120, // 122: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	115, // 123: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	116, // 124: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	121, // 125: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	118, // 126: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	119, // 127: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	123, // 128: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 129: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	102, // 130: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	106, // 131: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	102, // 132: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	104, // 133: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	39,  // 134: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	108, // 135: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 136: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 137: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	102, // 138: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	107, // 139: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	102, // 140: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	105, // 141: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	40,  // 142: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	109, // 143: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 144: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	137, // [137:145] is the sub-list for method output_type
+	129, // [129:137] is the sub-list for method input_type
+	129, // [129:129] is the sub-list for extension type_name
+	129, // [129:129] is the sub-list for extension extendee
+	0,   // [0:129] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -10430,6 +11490,19 @@ func file_agent_proto_init() {
 		(*Command_OpenTunnel)(nil),
 		(*Command_Screenshot)(nil),
 		(*Command_Diagnose)(nil),
+		(*Command_UseRepository)(nil),
+		(*Command_RepositoryCall)(nil),
+		(*Command_SetAside)(nil),
+	}
+	file_agent_proto_msgTypes[71].OneofWrappers = []any{
+		(*RepositoryCall_Inspect_)(nil),
+		(*RepositoryCall_Claim_)(nil),
+		(*RepositoryCall_PutState_)(nil),
+		(*RepositoryCall_GetState)(nil),
+		(*RepositoryCall_Delete_)(nil),
+		(*RepositoryCall_Check_)(nil),
+		(*RepositoryCall_StoreImage_)(nil),
+		(*RepositoryCall_Mirror_)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -10437,7 +11510,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   116,
+			NumMessages:   129,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -54,7 +54,7 @@ func readTPM(path string) (*savedTPM, error) {
 // saveTPM keeps the state that is in a folder, unless a later guest's was kept already: on
 // storage that hosts share, another host may have been the one to have it.
 func saveTPM(folder, path string, epoch int64) error {
-	files, err := os.ReadDir(folder)
+	files, err := readTPMFolder(folder)
 	if errors.Is(err, fs.ErrNotExist) { // it was saved, or the guest never started
 		return nil
 	}
@@ -68,23 +68,36 @@ func saveTPM(folder, path string, epoch int64) error {
 	if old != nil && old.Epoch > epoch {
 		return nil
 	}
-	s := savedTPM{Epoch: epoch, Files: map[string][]byte{}}
-	for _, f := range files {
-		if !f.Type().IsRegular() || f.Name()[0] == '.' { // a lock
-			continue
-		}
-		if s.Files[f.Name()], err = os.ReadFile(filepath.Join(folder, f.Name())); err != nil {
-			return err
-		}
-	}
-	if len(s.Files) == 0 {
+	if len(files) == 0 {
 		return nil
 	}
-	text, err := json.Marshal(s)
+	text, err := json.Marshal(savedTPM{Epoch: epoch, Files: files})
 	if err != nil {
 		return err
 	}
 	return atomicfile.Write(path, text, 0o600)
+}
+
+// readTPMFolder returns swtpm's files by name.
+func readTPMFolder(folder string) (map[string][]byte, error) {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for _, f := range entries {
+		if !f.Type().IsRegular() || f.Name()[0] == '.' { // a lock
+			continue
+		}
+		b, err := os.ReadFile(filepath.Join(folder, f.Name()))
+		if errors.Is(err, fs.ErrNotExist) { // a temporary file that a running swtpm has renamed
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		files[f.Name()] = b
+	}
+	return files, nil
 }
 
 // restoreTPM makes a folder what was saved; without anything saved it goes, and the guest gets a

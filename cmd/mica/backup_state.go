@@ -1,0 +1,88 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+// newBackups connects the backups to this server.
+func (s *serverProcess) newBackups() *backup.Service {
+	b := &backup.Service{
+		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Registry: s.registry,
+		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
+		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
+		ReadState: func(saved []byte) (store.View, error) {
+			_, replica, err := readState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
+			if err != nil {
+				return store.View{}, err
+			}
+			return replica.View(), nil
+		},
+	}
+	s.metrics.MustRegister(b)
+	return b
+}
+
+// writeState writes what `mica backup restore` makes a server of.
+func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
+	v, err := s.node.Read(ctx)
+	if err != nil {
+		return err
+	}
+	info := cluster.BackupInfo{Server: s.id, Authority: s.ca.Digest(), Program: version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC()}
+	if info.Settings, err = s.cfg.settings(pki.RoleServer); err != nil {
+		return err
+	}
+	if backup.Plan(v) != nil { // the policy of earlier releases shows the state to a host
+		info.Secrets = &cluster.BackupSecrets{KeyFile: s.keys.Text(), Authority: s.ca.PEM()}
+		if info.Secrets.AuthorityKey, err = s.ca.ExportKey(); err != nil {
+			return err
+		}
+	}
+	return cluster.WriteBackup(w, info, s.node)
+}
+
+// readState reads what writeState wrote. Keys returns the keyring that opens the state's secrets.
+func readState(saved []byte, keys func(cluster.BackupInfo) (*seal.Keyring, error)) (info cluster.BackupInfo, r *store.Replica, err error) {
+	r = store.NewReplica()
+	err = cluster.OpenBackup("the state", bytes.NewReader(saved), int64(len(saved)), func(i cluster.BackupInfo, state io.Reader) error {
+		ring, err := keys(i)
+		if err != nil {
+			return err
+		}
+		if info = i; len(ring.Names()) > 0 {
+			r.SealWith(ring)
+		}
+		return r.Restore(state)
+	})
+	return info, r, err
+}
+
+// fetchBackedUpImage imports an image from the repository into this server's store. Other machines fetch it from here.
+func (s *serverProcess) fetchBackedUpImage(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error {
+	images := s.imagesReady.Load()
+	if images == nil {
+		return errors.New("the server is still starting")
+	}
+	if _, err := images.Get(digest); !errors.Is(err, imagestore.ErrNotFound) {
+		return err
+	}
+	file, err := snapshot.OpenImage(ctx, p.Place, p.Repository, key.ImageFolder(digest), key.ImageKey())
+	if err == nil {
+		_, err = images.Import(ctx, file, imagestore.Options{SHA256: digest, Format: imagestore.FormatQcow2})
+	}
+	return err
+}

@@ -1,0 +1,138 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// maintain runs between backups. After each backup and once an hour it saves the state and then deletes what has
+// expired. So a backup expires only when two states know its successor.
+func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan) error {
+	var newest model.Backup
+	if all := newestFirst(v); len(all) > 0 {
+		newest = *all[0]
+	}
+	if newest.ID == r.tidied && time.Since(r.tidiedAt) < saveEvery && p.Trouble == "" {
+		return nil
+	}
+	saveErr := r.saveHourly(ctx)
+	if saveErr != nil && !strings.Contains(saveErr.Error(), saysFull) { // deleting may make room
+		return saveErr
+	}
+	if err := r.expire(ctx, p); err != nil || saveErr != nil {
+		return errors.Join(saveErr, err)
+	}
+	r.tidied, r.tidiedAt = newest.ID, time.Now()
+	return nil
+}
+
+// expired returns the backups that the plan no longer keeps. It keeps
+//   - the newest Keep backups that hold data,
+//   - the newest Keep backups that are complete and undamaged,
+//   - for each existing volume, the newest backup with a usable snapshot of it, and
+//   - the newest backup of all, to show its outcome.
+func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
+	holding, complete, covered := 0, 0, map[string]bool{}
+	for n, b := range newestFirst(r) {
+		keep := n == 0 || b.Open()
+		if holdsData(b) {
+			holding++
+			keep = keep || holding <= p.Keep
+		}
+		if good(p, b) {
+			complete++
+			keep = keep || complete <= p.Keep
+		}
+		for _, s := range snapshotsOf(r, b.ID) {
+			if v := store.Volumes.Get(r, s.Volume); holdsData(b) && s.Usable() && !covered[s.Volume] && v != nil && v.State != model.VolumeDeleting {
+				covered[s.Volume], keep = true, true
+			}
+		}
+		if !keep {
+			out = append(out, b)
+		}
+	}
+	return out
+}
+
+// expire deletes the rows of expired backups first, and then what the repository holds of them.
+func (r *runner) expire(ctx context.Context, p *model.BackupPlan) error {
+	if err := r.update(ctx, "AdoptBackups", adoptLegacy); err != nil {
+		return err
+	}
+	for _, b := range expired(r.DB.Stale(), p) {
+		err := r.update(ctx, "ExpireBackup", func(tx *store.Tx) error {
+			for _, s := range snapshotsOf(tx, b.ID) {
+				if err := release(tx, s); err != nil {
+					return err
+				}
+			}
+			return store.Backups.Delete(tx, b.ID)
+		})
+		if err != nil {
+			return err
+		}
+		failpoint.Hit("backup.expired")
+	}
+	if err := r.update(ctx, "ExpireBackup", func(tx *store.Tx) error { return dropLeftovers(tx, p) }); err != nil {
+		return err
+	}
+	key, err := keyOf(p)
+	if err == nil {
+		err = r.pruneStates(ctx, r.main(p), key)
+	}
+	if err != nil {
+		return err
+	}
+	for _, digest := range unusedImages(r.DB.Stale()) {
+		if err := r.main(p).delete(ctx, &agentpb.RepositoryCall_Delete{Folders: []string{key.ImageFolder(digest)}}); err != nil {
+			return err
+		}
+		err := r.editPlan(ctx, "ExpireBackup", func(p *model.BackupPlan) {
+			p.Images = maps.Clone(p.Images)
+			delete(p.Images, digest)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// dropLeftovers deletes the failed snapshots of all backups but the newest, and finds hosts for deleted snapshots.
+func dropLeftovers(tx *store.Tx, p *model.BackupPlan) error {
+	if all := newestFirst(tx); len(all) > 0 {
+		for _, s := range slices.Collect(store.Snapshots.List(tx)) {
+			if s.State == model.SnapshotError && s.Backup == "" && isBackupSnapshot(s) && s.Created.Before(all[0].Begun) {
+				if err := lifecycle.DeleteSnapshot(tx, s); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return lifecycle.AdoptDeleted(tx, p.Repository)
+}
+
+// unusedImages returns the digests of stored images that no backup holds and no image has.
+func unusedImages(r store.Reader) []string {
+	unused := maps.Clone(Plan(r).Images)
+	for b := range store.Backups.List(r) {
+		for _, digest := range b.Images {
+			delete(unused, digest)
+		}
+	}
+	for digest := range importedImages(r) {
+		delete(unused, digest)
+	}
+	return slices.Sorted(maps.Keys(unused))
+}

@@ -1,0 +1,126 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// told is what this leader last told a host, and the outcome.
+type told struct {
+	what *agentpb.UseRepository
+	at   time.Time
+	err  error
+}
+
+// tellAgain is the pause before a host that could not use the repository is asked again.
+const tellAgain = 3 * time.Second
+
+// tellHosts makes every host that is up use the plan's repository, including hosts that were down or have joined since.
+func (s *Service) tellHosts(ctx context.Context) error {
+	s.moving.Lock()
+	defer s.moving.Unlock()
+	return s.tellAll(ctx, tellAgain)
+}
+
+// tellAll is tellHosts for a caller that holds s.moving. It returns only errors of the store; hostTrouble has the rest.
+func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
+	v := s.DB.Stale()
+	p := Plan(v)
+	if p == nil {
+		return nil
+	}
+	use := &agentpb.UseRepository{Place: p.Place, Id: p.Repository, Owner: p.Owner, ReadOnly: p.Access == model.AccessTrial}
+	if p.Access == model.AccessWaiting {
+		use.FormerOwner = p.FormerOwner
+	}
+	for _, h := range capable(v, p.Repository) {
+		s.mu.Lock()
+		last := s.told[h.ID]
+		s.mu.Unlock()
+		if proto.Equal(last.what, use) && (last.err == nil && h.Repository == p.Repository || time.Since(last.at) < pause) {
+			continue
+		}
+		used, refused := s.tell(ctx, h, use)
+		if refused == nil {
+			if err := s.update(ctx, "UseRepository", func(tx *store.Tx) error { return moved(tx, h.ID, use.Id, used) }); err != nil {
+				return err
+			}
+		} else if text(refused) != text(last.err) && ctx.Err() == nil {
+			s.Log.Warn("a host cannot use the repository of the backups", "host_id", h.ID, "place", p.Place, "err", refused)
+		}
+		s.mu.Lock()
+		if s.told == nil {
+			s.told = map[string]told{}
+		}
+		s.told[h.ID] = told{use, time.Now(), refused}
+		s.mu.Unlock()
+	}
+	return nil
+}
+
+// tell sends the command. A host may copy its snapshots for hours before it answers, and a backup waits for that.
+func (s *Service) tell(ctx context.Context, h *model.Host, use *agentpb.UseRepository) (*agentpb.RepositoryUsed, error) {
+	s.mu.Lock()
+	s.telling = h.Repository != use.Id
+	s.mu.Unlock()
+	reply, err := s.Hosts.Command(ctx, h.ID, &agentpb.Command{Kind: &agentpb.Command_UseRepository{UseRepository: use}})
+	s.mu.Lock()
+	s.telling = false
+	s.mu.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	used := new(agentpb.RepositoryUsed)
+	return used, proto.Unmarshal(reply.Data, used)
+}
+
+// hostCopies reports whether a host is moving to the repository now.
+func (s *Service) hostCopies() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.telling
+}
+
+// moved records where a host's snapshots and the backups that they belong to are now.
+func moved(tx *store.Tx, host, to string, used *agentpb.RepositoryUsed) error {
+	for _, b := range newestFirst(tx) {
+		if slices.Contains(used.Copied, b.Repository) {
+			if err := edit(tx, store.Backups, b.ID, func(b *model.Backup) { b.Repository = to }); err != nil {
+				return err
+			}
+		}
+	}
+	return lifecycle.RepositoryMoved(tx, host, to, used.Copied, used.Left)
+}
+
+// hostTrouble says why a host cannot back up to the plan's repository, or returns nil.
+func (s *Service) hostTrouble(p *model.BackupPlan, h *model.Host) error {
+	s.mu.Lock()
+	last := s.told[h.ID]
+	s.mu.Unlock()
+	switch {
+	case h == nil:
+		return errors.New("its host no longer exists")
+	case !h.Up:
+		return fmt.Errorf("host %s is down", h.Name)
+	case last.err != nil && last.what.Id == p.Repository:
+		return fmt.Errorf("host %s cannot use %s: %w", h.Name, p.Place, last.err)
+	case h.Repository == p.Repository:
+		return nil
+	case !slices.Contains(h.Features, model.FeatureBackups):
+		return fmt.Errorf("host %s does not use %s, and its agent is too old to be told: upgrade it", h.Name, p.Place)
+	}
+	return fmt.Errorf("host %s %w %s", h.Name, errNotYetThere, p.Place)
+}
+
+var errNotYetThere = errors.New("has not yet moved its snapshots to")

@@ -1,0 +1,204 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// RestoreOptions are the operator's choices for a restored cloud.
+type RestoreOptions struct {
+	Operator model.Owned
+	// Trial makes a cloud that never writes to the repository.
+	Trial bool
+	// Stopped leaves all instances stopped.
+	Stopped bool
+	// ShutOut revokes the certificate of a server or host of the original cloud.
+	ShutOut func(tx *store.Tx, member string) error
+}
+
+// Apply changes the chosen state in memory into the one that the restored cloud starts with.
+func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
+	v, whole := p.saved.DB.Stale(), 0
+	steps := []func(*store.Tx) error{
+		func(tx *store.Tx) error { return tx.Raise(store.Schema) },
+		p.takeLaterRows,
+		func(tx *store.Tx) error { return migrate(tx, o.Operator) },
+		p.noteSnapshots,
+		p.noteBackups,
+	}
+	stop := map[string]string{}
+	for _, i := range p.Instances {
+		if stop[i.ID] = i.stop; o.Stopped {
+			stop[i.ID] = cmp.Or(i.stop, "the operator restored the cloud with its instances stopped")
+		}
+		if p.Whole(i) {
+			whole++
+		}
+	}
+	for i := range store.Instances.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return lifecycle.LoseGuest(tx, i.ID, stop[i.ID]) })
+	}
+	from := map[string]string{}
+	for _, x := range p.Volumes {
+		from[x.Volume] = x.Snapshot
+	}
+	for x := range store.Volumes.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return p.restoreVolume(tx, x.ID, from[x.ID]) })
+	}
+	for h := range store.Hosts.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return lifecycle.ForgetHost(tx, h.ID) })
+	}
+	for m := range store.Memberships.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return o.ShutOut(tx, m.ID) })
+	}
+	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
+	for some := range slices.Chunk(steps, 100) { // one update has a limited size
+		err := p.saved.DB.Update(ctx, store.Meta{Action: "RestoreBackup", Actor: "operator"}, func(tx *store.Tx) error {
+			for _, step := range some {
+				if err := step(tx); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeLaterRows brings the snapshots and backups of the newest state into an older one. They share blocks with the
+// older snapshots, so a cloud that did not know them would delete blocks that they need.
+func (p *RestorePlan) takeLaterRows(tx *store.Tx) error {
+	if p.later == nil {
+		return nil
+	}
+	for s := range store.Snapshots.List(p.later) {
+		if own := store.Snapshots.Get(tx, s.ID); own == nil || own.State != s.State {
+			if err := store.Snapshots.Put(tx, s); err != nil {
+				return err
+			}
+		}
+	}
+	later := Plan(p.later)
+	if later == nil {
+		return nil
+	}
+	for _, b := range newestFirst(tx) {
+		if store.Backups.Get(p.later, b.ID) == nil {
+			if err := store.Backups.Delete(tx, b.ID); err != nil {
+				return err
+			}
+		}
+	}
+	for b := range store.Backups.List(p.later) {
+		if err := store.Backups.Put(tx, b); err != nil {
+			return err
+		}
+	}
+	return edit(tx, store.BackupPlans, later.ID, func(plan *model.BackupPlan) {
+		plan.Images, plan.Owner, plan.Copy = maps.Clone(later.Images), later.Owner, later.Copy
+	})
+}
+
+// noteSnapshots records which snapshots are in this repository, which may be a copy with another id.
+func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
+	was := Plan(tx).Repository
+	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
+		damage, checked := p.damage[s.ID]
+		err := edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) {
+			if s.Repository == was || checked && damage == "" {
+				s.Repository = p.Repository
+			}
+			if checked && s.State == model.SnapshotCompleted && (damage != "" || s.Repository != was || !p.keepsDamage(s)) {
+				s.Damage = damage
+			}
+			if s.Busy() && store.Hosts.Get(tx, s.Host) == nil { // of a host that only a later state knows
+				if s.Host = ""; s.State == model.SnapshotPending {
+					s.State, s.Message = model.SnapshotError, "it was not finished when the backup was made"
+				}
+			}
+		})
+		if err == nil && damage != "" {
+			err = markDamaged(tx, s.Backup, s.Volume+": "+damage)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// keepsDamage reports whether damage that the original cloud found still stands: the plan has only listed the blocks of
+// snapshots that it does not use.
+func (p *RestorePlan) keepsDamage(s *model.Snapshot) bool {
+	return !slices.ContainsFunc(p.Volumes, func(v RestoredVolume) bool { return v.Snapshot == s.ID })
+}
+
+// noteBackups ends the backup that was open when the state was saved, and moves all to this repository.
+func (p *RestorePlan) noteBackups(tx *store.Tx) error {
+	was := Plan(tx).Repository
+	for _, b := range newestFirst(tx) {
+		err := edit(tx, store.Backups, b.ID, func(b *model.Backup) {
+			if b.Repository == was {
+				b.Repository = p.Repository
+			}
+			if slices.Contains(p.found.States, b.Record) {
+				finish(b, b.Begun)
+			} else if b.Open() {
+				b.State, b.Ended, b.Record, b.Failures = model.BackupIncomplete, b.Begun, "", nil
+				b.Missing = []string{"it was not finished when the cloud was lost"}
+			}
+		})
+		if err != nil {
+			return err
+		}
+		for _, s := range snapshotsOf(tx, b.ID) {
+			if s.State != model.SnapshotCompleted {
+				if err := edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) { s.Backup = "" }); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func (p *RestorePlan) restoreVolume(tx *store.Tx, id, snapshot string) error {
+	v := store.Volumes.Get(tx, id)
+	switch {
+	case v == nil:
+		return nil
+	case snapshot != "":
+		return lifecycle.RestoreVolume(tx, v, store.Snapshots.Get(tx, snapshot))
+	case p.reason[id] != "" || v.State == model.VolumeDeleting:
+		return lifecycle.LoseContent(tx, v, "it was not restored: "+p.reason[id])
+	}
+	return edit(tx, store.Volumes, id, func(v *model.Volume) { v.Host, v.From, v.Leftovers = "", "", nil })
+}
+
+// notePlan gives the restored cloud an owner id of its own, and writes down what the leader still has to do.
+func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) error {
+	return edit(tx, store.BackupPlans, model.BackupPlanID, func(plan *model.BackupPlan) {
+		plan.Place, plan.Repository, plan.Owner, plan.FormerOwner = p.place, p.Repository, ids.New(ids.Cloud), p.found.Owner
+		plan.Access, plan.Since, plan.Trouble, plan.Problems, plan.Full = model.AccessWaiting, tx.Now(), "", nil, false
+		if o.Trial {
+			plan.Access = model.AccessTrial
+		}
+		if plan.Copy.Trouble = ""; plan.Copy.Repository == p.Repository {
+			plan.Copy = model.BackupCopy{}
+		}
+		plan.Restore = model.BackupRestore{
+			Begun: tx.Now(), From: p.State.Name, Newest: p.newest, Volumes: len(p.Volumes), Instances: instances,
+			Images: len(p.Images), ImagesLeft: p.Images, Missing: slices.Concat(p.Lost, p.Unsaved),
+		}
+	})
+}

@@ -1,0 +1,165 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/wire/gen"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// A copy is made by EC2's own actions in the original's account, so quotas and placement apply as to any launch.
+
+// tagRestoredFrom names the original on a copy.
+const tagRestoredFrom = "mica:restored-from"
+
+func (s *Service) ec2(ctx context.Context, tx *store.Tx, of model.Owned, name string, in wire.Input) (wire.Output, error) {
+	a, err := s.Registry.Find(wire.EC2, name)
+	if err != nil {
+		return nil, err
+	}
+	who := action.Identity{Account: of.Account, Region: of.Region, Service: "ec2", User: "root", Secure: true}
+	return a.Call(&action.Call{Tx: tx, Context: ctx, Account: of.Account, Region: of.Region, Actor: "operator", Identity: who}, in)
+}
+
+// copyTags returns the tags of an original that a user could have set, and the original's id.
+func copyTags(tags model.Tags, original string) model.Tags {
+	out := model.Tags{}
+	for k, v := range tags {
+		if !strings.HasPrefix(k, "aws:") {
+			out[k] = v
+		}
+	}
+	out[tagRestoredFrom] = original
+	return out
+}
+
+// optional returns nil for a zero value.
+func optional[T comparable](v T) *T {
+	var zero T
+	if v == zero {
+		return nil
+	}
+	return &v
+}
+
+// markCopy has a new volume restored with its firmware files, and gives it the original's tags.
+func markCopy(tx *store.Tx, id string, original *model.Volume) error {
+	return edit(tx, store.Volumes, id, func(v *model.Volume) { v.Restore, v.Tags = model.RestoreLoading, copyTags(original.Tags, original.ID) })
+}
+
+func (s *Service) copyVolume(ctx context.Context, tx *store.Tx, src *source, zone string, out *Restored) error {
+	v, x := src.volumes[0], src.snapshots[0]
+	if zone = cmp.Or(zone, v.Zone); zone == "" {
+		return apierr.New("InvalidRequest", "The zone of %s is not known. Name one with --zone.", v.ID)
+	}
+	made, err := s.ec2(ctx, tx, v.Owned, "CreateVolume", &gen.CreateVolumeRequest{
+		AvailabilityZone: &zone, SnapshotId: &x.ID, VolumeType: &v.Type, Size: new(int64(max(v.SizeGiB, x.SizeGiB))),
+		Iops: optional(int64(v.IOPS)), Throughput: optional(int64(v.ThroughputMiB)),
+	})
+	if err != nil {
+		return err
+	}
+	out.Volumes[0].Volume = *made.(*gen.Volume).VolumeId
+	return markCopy(tx, out.Volumes[0].Volume, v)
+}
+
+// copyInstance launches an instance like the original, from an image that is deregistered at once.
+func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, out *Restored) error {
+	image, old := imageFor(tx, src), src.instance
+	if err := store.Images.Put(tx, image); err != nil {
+		return err
+	}
+	in := launchLike(tx, src, out)
+	in.ImageId = &image.ID
+	made, err := s.ec2(ctx, tx, old.Owned, "RunInstances", in)
+	if err != nil {
+		return fmt.Errorf("a copy of %s cannot be launched: %w", old.ID, err)
+	}
+	out.Instance = *made.(*gen.Reservation).Instances[0].InstanceId
+	for _, v := range slices.Collect(store.Volumes.By(tx, "instance", out.Instance)) {
+		n := slices.IndexFunc(src.snapshots, func(x *model.Snapshot) bool { return x.ID == v.SnapshotID })
+		if n < 0 {
+			continue
+		}
+		out.Volumes[n].Volume = v.ID
+		if err := markCopy(tx, v.ID, src.volumes[n]); err != nil {
+			return err
+		}
+	}
+	err = edit(tx, store.Instances, out.Instance, func(i *model.Instance) {
+		i.Tags, i.KeyName, i.PublicKey = copyTags(old.Tags, old.ID), old.KeyName, old.PublicKey
+	})
+	if err != nil {
+		return err
+	}
+	return edit(tx, store.Images, image.ID, func(i *model.Image) { i.State, i.Deregistered = lifecycle.ImageDeregistered, tx.Now() })
+}
+
+// imageFor returns an image with the snapshots and the firmware of the original.
+func imageFor(tx *store.Tx, src *source) *model.Image {
+	i := src.instance
+	image := &model.Image{ID: ids.New(ids.Image), Owned: i.Owned, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: "legacy-bios", ENASupport: true, State: lifecycle.ImageAvailable, Created: tx.Now(), OfInstance: i.ID}
+	image.Name, image.SecureBoot = "restore-"+image.ID, slices.Contains(i.Firmware, model.FirmwareSecureBoot)
+	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
+		image.BootMode = "uefi"
+	}
+	if slices.Contains(i.Firmware, model.FirmwareTPM) {
+		image.TPM = "v2.0"
+	}
+	if base := store.Images.Get(src.then, i.ImageID); base != nil {
+		image.UefiData = base.UefiData
+	}
+	for n, v := range src.volumes {
+		x := src.snapshots[n]
+		d := model.ImageDevice{Device: v.Device, SnapshotID: x.ID, DeleteOnTermination: v.DeleteOnTermination, Encrypted: x.KMSKey != "", KMSKey: x.KMSKey}
+		d.Shape = model.VolumeShape{SizeGiB: max(v.SizeGiB, x.SizeGiB), Type: v.Type, IOPS: v.IOPS, ThroughputMiB: v.ThroughputMiB}
+		if n > 0 {
+			image.Devices = append(image.Devices, d)
+			continue
+		}
+		image.Root, image.SnapshotID, image.VirtualBytes, image.Encrypted = d, x.ID, int64(x.SizeGiB)<<30, d.Encrypted
+	}
+	return image
+}
+
+// launchLike returns a launch with the original's type, user data, subnet, groups and profile, as far as these exist.
+func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesRequest {
+	i, m := src.instance, src.instance.Metadata
+	in := &gen.RunInstancesRequest{
+		MinCount: new(int64(1)), MaxCount: new(int64(1)), InstanceType: &i.Type, UserData: optional(base64.StdEncoding.EncodeToString(i.UserData)),
+		InstanceInitiatedShutdownBehavior: optional(i.ShutdownAction),
+		MetadataOptions: &gen.InstanceMetadataOptionsRequest{
+			HttpTokens: optional(m.HTTPTokens), HttpPutResponseHopLimit: optional(int64(m.HopLimit)), HttpEndpoint: optional(m.HTTPEndpoint), InstanceMetadataTags: optional(m.InstanceTags),
+		},
+	}
+	if store.Subnets.Get(r, i.SubnetID) == nil {
+		out.Notes = append(out.Notes, "the subnet "+i.SubnetID+" no longer exists: the copy is in the default VPC")
+		in.Placement = &gen.Placement{AvailabilityZone: &i.Zone}
+	} else if primary := store.Interfaces.Get(src.then, i.Interfaces[0]); primary != nil {
+		groups := slices.DeleteFunc(slices.Clone(primary.Groups), func(g string) bool { return store.SecurityGroups.Get(r, g) == nil })
+		if len(groups) < len(primary.Groups) {
+			out.Notes = append(out.Notes, "some security groups no longer exist")
+		}
+		in.NetworkInterfaces = []*gen.InstanceNetworkInterfaceSpecification{{
+			DeviceIndex: new(int64(0)), SubnetId: &i.SubnetID, Groups: groups, AssociatePublicIpAddress: new(primary.AutoPublicIP || primary.PublicIP.IsValid()),
+		}}
+	}
+	if len(i.Interfaces) > 1 {
+		out.Notes = append(out.Notes, "the copy has only the primary network interface")
+	}
+	if store.InstanceProfiles.Get(r, i.Profile.Profile) != nil {
+		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &i.Profile.ARN}
+	}
+	return in
+}

@@ -1,0 +1,383 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/envelope"
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Saved is a saved state that was opened.
+type Saved struct {
+	DB   *store.Memory
+	Keys *seal.Keyring // empty if neither the state nor this machine has the key file
+}
+
+// Source is a repository that a cloud is restored from, before any server runs. Nothing here writes to it.
+type Source struct {
+	Call  Caller
+	Place string
+	Key   backupkey.Key
+	// Open reads a state that was unsealed. It must return the same rows for the same bytes.
+	Open func(name string, state []byte) (*Saved, error)
+
+	// From names a backup or a saved state, and At asks for the newest backup up to a time. Without either the newest
+	// state that can be read is taken.
+	From string
+	At   time.Time
+	// Quick checks that blocks exist, and does not read them.
+	Quick bool
+}
+
+// RestorePlan says what a restore brings back.
+type RestorePlan struct {
+	State      backupkey.StateName
+	Repository string
+	Volumes    []RestoredVolume
+	Instances  []RestoredInstance
+	Images     []string // digests
+	// Lost is what the backups should hold and do not. Unsaved is what was created after the last backup.
+	Lost, Unsaved []string
+	// Warnings name damage that the plan avoids, and anything else that the operator should know.
+	Warnings []string
+
+	saved  *Saved
+	place  string
+	found  *agentpb.RepositoryResult
+	newest string            // name of the newest state
+	later  store.Reader      // the newest readable state if it is not the chosen one, or nil
+	damage map[string]string // by snapshot; empty for one that was checked and is good
+	reason map[string]string // by volume, why it does not come back
+}
+
+// RestoredVolume is a volume and the snapshot that it comes back from.
+type RestoredVolume struct {
+	Volume, Instance, Zone, Snapshot string
+	SizeGiB                          int
+	Made                             time.Time
+}
+
+// RestoredInstance is an instance whose root volume comes back.
+type RestoredInstance struct {
+	ID, Zone string
+	Runs     bool
+	stop     string // why it stays stopped although it ran
+}
+
+// DB returns the chosen state, which Apply changes.
+func (p *RestorePlan) DB() *store.Memory { return p.saved.DB }
+
+// States lists the saved states that may belong to the key, the newest first.
+func (s *Source) States(ctx context.Context) (*agentpb.RepositoryResult, []backupkey.StateName, error) {
+	found, err := repository{call: s.Call, place: s.Place}.inspect(ctx, &agentpb.RepositoryCall_Inspect{})
+	if err != nil {
+		return nil, nil, err
+	}
+	states := statesOf(s.Key, found.States)
+	switch {
+	case len(found.States) == 0:
+		return nil, nil, fmt.Errorf("%s holds no saved state of any cloud", s.Place)
+	case len(states) == 0:
+		return nil, nil, fmt.Errorf("the backups at %s cannot be opened with this key: it belongs to another cloud, or has a typing error", s.Place)
+	}
+	return found, states, nil
+}
+
+// Plan chooses a state and the snapshots, and reads them all.
+func (s *Source) Plan(ctx context.Context) (*RestorePlan, error) {
+	found, states, err := s.States(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p := &RestorePlan{Repository: found.Id, place: s.Place, found: found, newest: states[0].Name, damage: map[string]string{}, reason: map[string]string{}}
+	x := &planner{Source: s, RestorePlan: p, r: repository{call: s.Call, place: s.Place, id: found.Id}}
+	if err := x.chooseState(ctx, states); err != nil {
+		return nil, err
+	}
+	x.v = p.saved.DB.Stale()
+	for _, step := range []func(context.Context) error{x.chooseSnapshots, x.checkOtherSnapshots, x.checkImages} {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	x.listInstances()
+	return p, nil
+}
+
+type planner struct {
+	*Source
+	*RestorePlan
+	r repository
+	v store.View
+}
+
+// wants reports whether the operator's choice allows a state.
+func (x *planner) wants(state backupkey.StateName) bool {
+	if x.From != "" {
+		return x.From == state.Name || x.From == state.Backup
+	}
+	return x.At.IsZero() || !state.Saved.After(x.At) && (state.Backup != "" || state.Mark == "")
+}
+
+// chooseState opens the newest state that is wanted and not damaged.
+func (x *planner) chooseState(ctx context.Context, states []backupkey.StateName) error {
+	for _, state := range states {
+		if !x.wants(state) && x.later != nil {
+			continue
+		}
+		text, damage, err := x.r.readState(ctx, x.Key, state.Name)
+		if err != nil {
+			return err
+		}
+		if damage != "" {
+			if x.wants(state) {
+				x.Warnings = append(x.Warnings, damage)
+			}
+			continue
+		}
+		saved, err := x.Open(state.Name, text)
+		if err != nil {
+			return fmt.Errorf("the saved state %s: %w", state.Name, err)
+		}
+		if x.wants(state) {
+			x.State, x.saved = state, saved
+			return nil
+		}
+		x.later = saved.DB.Stale()
+	}
+	if len(x.Warnings) > 0 {
+		return fmt.Errorf("the backups at %s cannot be opened with this key: %s", x.Place, summary(x.Warnings))
+	}
+	return errors.New("no saved state matches; `mica backup restore PLACE --key KEY --list` shows them")
+}
+
+// inspect checks a snapshot once, and returns what is wrong with it.
+func (x *planner) inspect(ctx context.Context, s *model.Snapshot, quick bool) (damage string, err error) {
+	if damage, done := x.damage[s.ID]; done {
+		return damage, nil
+	}
+	in := &agentpb.RepositoryCall_Check{Folder: s.ID, Key: s.Key, Quick: quick}
+	if s.KMSKey != "" {
+		in.Key, _ = envelope.DataKeyToRemove(x.v, x.saved.Keys, s.Key) // without the key only the manifest is looked for
+	}
+	out, err := x.r.check(ctx, in)
+	if err != nil {
+		return "", err
+	}
+	if x.later != nil && out.Damage == "" {
+		if now := store.Snapshots.Get(x.later, s.ID); now != nil && now.State == model.SnapshotDeleted {
+			out.Damage = "it has expired"
+		}
+	}
+	x.damage[s.ID] = out.Damage
+	return out.Damage, nil
+}
+
+// hasContent reports whether a volume may hold something that is not in the snapshot or image that it began as.
+func hasContent(v *model.Volume) bool {
+	return (v.Host != "" || v.Restore != "") && v.State != model.VolumeDeleting && v.State != model.VolumeError
+}
+
+// chooseSnapshots finds a snapshot for every volume. The volumes of an instance come from one moment if possible.
+func (x *planner) chooseSnapshots(ctx context.Context) error {
+	groups := map[string][]*model.Volume{}
+	for v := range store.Volumes.List(x.v) {
+		if hasContent(v) {
+			groups[cmp.Or(v.Instance, v.ID)] = append(groups[cmp.Or(v.Instance, v.ID)], v)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		chosen, err := x.chooseMoment(ctx, name, groups[name])
+		if err != nil {
+			return err
+		}
+		for _, v := range groups[name] {
+			if s := chosen[v.ID]; s != nil {
+				x.Volumes = append(x.Volumes, RestoredVolume{v.ID, v.Instance, v.Zone, s.ID, max(v.SizeGiB, s.SizeGiB), s.Created})
+			} else {
+				x.lose(v)
+			}
+		}
+	}
+	return nil
+}
+
+// moments returns the sets of snapshots that were taken together of some volumes. Sets that cover more volumes come
+// first, then those of the chosen backup if the operator chose one, then newer ones.
+func (x *planner) moments(volumes []*model.Volume) [][]*model.Snapshot {
+	sets := map[string][]*model.Snapshot{}
+	for _, v := range volumes {
+		for s := range store.Snapshots.By(x.v, "volume", v.ID) {
+			if s.State != model.SnapshotCompleted {
+				continue
+			}
+			name := cmp.Or(s.Backup, s.Moment, s.ID)
+			if s.Backup == "" && isBackupSnapshot(s) { // an earlier release took them one by one
+				name = s.Created.Round(10 * time.Minute).String()
+				if slices.ContainsFunc(sets[name], func(o *model.Snapshot) bool { return o.Volume == s.Volume }) {
+					name = s.ID
+				}
+			}
+			sets[name] = append(sets[name], s)
+		}
+	}
+	chosen := func(set []*model.Snapshot) int {
+		if (x.From != "" || !x.At.IsZero()) && x.State.Backup != "" && set[0].Backup == x.State.Backup {
+			return 1
+		}
+		return 0
+	}
+	return slices.SortedFunc(maps.Values(sets), func(a, b []*model.Snapshot) int {
+		return cmp.Or(cmp.Compare(chosen(b), chosen(a)), cmp.Compare(len(b), len(a)), b[0].Created.Compare(a[0].Created), cmp.Compare(a[0].ID, b[0].ID))
+	})
+}
+
+// chooseMoment takes the best set that is undamaged as a whole. Volumes that it does not cover get their newest good
+// snapshot.
+func (x *planner) chooseMoment(ctx context.Context, name string, volumes []*model.Volume) (map[string]*model.Snapshot, error) {
+	chosen, sets := map[string]*model.Snapshot{}, x.moments(volumes)
+	usable := func(set ...*model.Snapshot) (bool, error) {
+		for _, s := range set {
+			_, known := x.damage[s.ID]
+			damage, err := x.inspect(ctx, s, x.Quick)
+			if damage != "" && !known {
+				x.Warnings = append(x.Warnings, fmt.Sprintf("%s of %s from %s is not used: %s", s.ID, s.Volume, stamp(s.Created), damage))
+			}
+			if err != nil || damage != "" {
+				return false, err
+			}
+		}
+		return true, nil
+	}
+	for _, set := range sets {
+		ok, err := usable(set...)
+		if err != nil {
+			return nil, err
+		} else if ok {
+			for _, s := range set {
+				chosen[s.Volume] = s
+			}
+			break
+		}
+	}
+	together := len(chosen)
+	for _, s := range slices.Backward(sortedByAge(slices.Concat(sets...))) {
+		if chosen[s.Volume] != nil {
+			continue
+		}
+		if ok, err := usable(s); err != nil {
+			return nil, err
+		} else if ok {
+			chosen[s.Volume] = s
+		}
+	}
+	if len(chosen) > max(together, 1) {
+		x.Warnings = append(x.Warnings, fmt.Sprintf("the volumes of %s come back from different moments", name))
+	}
+	return chosen, nil
+}
+
+// lose lists a volume that does not come back.
+func (x *planner) lose(v *model.Volume) {
+	why, list := "no backup has it", &x.Unsaved
+	for s := range store.Snapshots.By(x.v, "volume", v.ID) {
+		if damage := x.damage[s.ID]; damage != "" && isBackupSnapshot(s) {
+			why, list = damage, &x.Lost
+		}
+	}
+	if x.reason[v.ID] = why; !v.Bin.Holds() {
+		*list = append(*list, fmt.Sprintf("%s: %s", describe(v), why))
+	}
+}
+
+// checkOtherSnapshots looks for all remaining snapshots, so that the restored cloud lists none that it cannot read.
+func (x *planner) checkOtherSnapshots(ctx context.Context) error {
+	absent := 0
+	for s := range store.Snapshots.List(x.v) {
+		if _, done := x.damage[s.ID]; done || s.State != model.SnapshotCompleted {
+			continue
+		}
+		damage, err := x.inspect(ctx, s, true)
+		if err != nil {
+			return err
+		}
+		if damage != "" && !isBackupSnapshot(s) {
+			absent++
+		}
+	}
+	if absent > 0 {
+		x.Warnings = append(x.Warnings, fmt.Sprintf("%d snapshots of accounts were deleted after this state was saved, or are damaged; they are shown in the state error", absent))
+	}
+	for i := range store.Images.List(x.v) {
+		for _, id := range i.Snapshots() {
+			if i.State == lifecycle.ImageAvailable && x.damage[id] != "" {
+				x.Unsaved = append(x.Unsaved, fmt.Sprintf("image %s: %s", i.ID, x.damage[id]))
+			}
+		}
+	}
+	return nil
+}
+
+func (x *planner) checkImages(ctx context.Context) error {
+	images, stored := importedImages(x.v), map[string]model.BackupImage{}
+	if p := Plan(x.v); p != nil {
+		stored = p.Images
+	}
+	for _, digest := range slices.Sorted(maps.Keys(images)) {
+		out, err := x.r.check(ctx, &agentpb.RepositoryCall_Check{Folder: x.Key.ImageFolder(digest), Key: x.Key.ImageKey(), Quick: x.Quick})
+		_, backedUp := stored[digest]
+		switch {
+		case err != nil:
+			return err
+		case out.Damage == "":
+			x.Images = append(x.Images, digest)
+		case backedUp:
+			x.Lost = append(x.Lost, fmt.Sprintf("image %s: %s", images[digest], out.Damage))
+		case x.State.Mark == "":
+			x.Warnings = append(x.Warnings, fmt.Sprintf("image %s is not in the backups of earlier releases: import its file again", images[digest]))
+		default:
+			x.Unsaved = append(x.Unsaved, fmt.Sprintf("image %s: no backup has it; import its file again", images[digest]))
+		}
+	}
+	return nil
+}
+
+func (x *planner) listInstances() {
+	for i := range store.Instances.List(x.v) {
+		if i.Effective() == model.WantTerminated {
+			continue
+		}
+		out := RestoredInstance{ID: i.ID, Zone: i.Zone}
+		for v := range store.Volumes.By(x.v, "instance", i.ID) {
+			if why := x.reason[v.ID]; why != "" {
+				out.stop = fmt.Sprintf("its volume %s was not restored: %s", v.ID, why)
+			}
+		}
+		if out.stop == "" && i.Placement.Tenancy == "host" {
+			out.stop = "its Dedicated Host is gone: allocate another one and start the instance there"
+		}
+		out.Runs = i.Effective() == model.WantRunning && out.stop == ""
+		x.Instances = append(x.Instances, out)
+	}
+}
+
+// Whole reports whether all volumes of the instance come back.
+func (p *RestorePlan) Whole(i RestoredInstance) bool {
+	for v := range store.Volumes.By(p.saved.DB.Stale(), "instance", i.ID) {
+		if p.reason[v.ID] != "" {
+			return false
+		}
+	}
+	return true
+}

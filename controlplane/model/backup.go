@@ -1,0 +1,149 @@
+package model
+
+import "time"
+
+// BackupPlanID is the id of the only BackupPlan.
+const BackupPlanID = "plan"
+
+// BackupPlan says where and when the operator's backups are made. Package backup writes it.
+type BackupPlan struct {
+	ID    string
+	Owned // the operator's account, which receives the events about backups
+
+	Enabled    bool
+	Since      time.Time // when backups were last turned on, moved or restored
+	Hours      int       // between two backups
+	At         string    // UTC time of day of one of them, such as 03:00
+	Keep       int       // complete backups
+	VerifyDays int       // between two checks of the same data
+
+	Place      string // a folder's path or a bucket's URL, as hosts reach it
+	Repository string // the id of the repository at Place
+	// Owner identifies this cloud in the repository's owner file. A restored cloud has a new one, and its earlier one
+	// is FormerOwner.
+	Owner       string
+	FormerOwner string
+	Access      RepositoryAccess
+	// Key seals the saved states and the images. It is the key that the operator keeps.
+	Key []byte `sealed:"own"`
+
+	Due     time.Time // when the next backup begins
+	Full    bool      // the next backup stores all blocks again
+	Saved   time.Time // when the state was last saved
+	Trouble string    // why the state could not be saved or the repository not be used; empty after a success
+	// Images are the imported images that the repository holds, by digest.
+	Images  map[string]BackupImage
+	Copy    BackupCopy
+	Restore BackupRestore
+	// Problems are what the last event about backups said.
+	Problems []string
+}
+
+// RepositoryAccess says what a cloud may do in its repository.
+type RepositoryAccess string
+
+// The kinds of access.
+const (
+	// AccessOwner allows everything.
+	AccessOwner RepositoryAccess = ""
+	// AccessWaiting is the access of a restored cloud until the original one is known to be gone. It adds snapshots,
+	// deletes nothing and makes no backups.
+	AccessWaiting RepositoryAccess = "waiting"
+	// AccessTrial only reads.
+	AccessTrial RepositoryAccess = "trial"
+)
+
+// BackupImage is an imported image in the repository.
+type BackupImage struct {
+	Verified time.Time // when all of it was last read
+	Damage   string
+}
+
+// BackupCopy is a second repository that receives every backup. The zero value is none.
+type BackupCopy struct {
+	Place      string
+	Repository string
+	Backup     string    // the newest backup that was copied and read back
+	Copied     time.Time // when that was
+	Verified   time.Time // when all blocks of a backup were last read there
+	Trouble    string
+}
+
+// BackupRestore is the restore that this cloud came from. The zero value is none.
+type BackupRestore struct {
+	Begun, Ended time.Time
+	From         string // name of the saved state
+	Newest       string // name of the newest state in the repository then: a newer one is from a cloud that still runs
+	// Volumes, Instances and Images count what the plan brings back.
+	Volumes, Instances, Images int
+	ImagesLeft                 []string // digests of the images that are still to be fetched
+	// Missing says what does not come back, one line each.
+	Missing []string
+}
+
+// Running reports whether a restore has begun and not ended.
+func (r BackupRestore) Running() bool { return !r.Begun.IsZero() && r.Ended.IsZero() }
+
+// BackupState says how far a backup is.
+type BackupState string
+
+// The states of a backup.
+const (
+	BackupRunning    BackupState = "running"    // its snapshots are being made and read back
+	BackupRecording  BackupState = "recording"  // its state is being saved
+	BackupComplete   BackupState = "complete"   // everything was read back from the repository
+	BackupIncomplete BackupState = "incomplete" // as complete, except for what Missing lists
+	BackupFailed     BackupState = "failed"     // it holds nothing
+)
+
+// Backup is one run of the plan: a saved state, and the snapshots whose Backup field names it.
+type Backup struct {
+	ID           string
+	State        BackupState
+	Repository   string
+	Full         bool
+	Begun, Ended time.Time
+	// Record names its saved state in the repository. Backups of releases before schema 7 have none.
+	Record string
+	Images []string // digests
+	// Missing says what it lacks, or why it failed, one line each.
+	Missing []string
+	// Verified is when the part of it that was checked longest ago was read.
+	Verified time.Time
+	Damage   string
+	Damaged  time.Time // when the damage was found
+
+	// The remaining fields are used while it runs. It covers the volumes that were created up to Cutoff. Rounds counts
+	// how often Cutoff was moved to take in new volumes.
+	Cutoff   time.Time
+	Rounds   int
+	Failures map[string]BackupFailure // by volume
+}
+
+// Open reports whether a backup is still being made.
+func (b *Backup) Open() bool { return b.State == BackupRunning || b.State == BackupRecording }
+
+// BackupFailure records the failed attempts to back up a volume.
+type BackupFailure struct {
+	Tries  int
+	Reason string
+	Full   bool // the next attempt must not build on earlier snapshots
+}
+
+// VolumeRestore is the step that the restore of a volume is at. The zero value is none.
+type VolumeRestore string
+
+// The steps of a volume's restore. The volume cannot be used during the first two.
+const (
+	// RestoreUnchecked: hosts may hold an earlier file with the volume's name, which must be set aside first.
+	RestoreUnchecked VolumeRestore = "unchecked"
+	// RestoreClearing: the hosts in Leftovers delete the content that is being replaced.
+	RestoreClearing VolumeRestore = "clearing"
+	// RestoreLoading: the volume loads while its guest runs.
+	RestoreLoading VolumeRestore = "loading"
+	// RestoreFetching: the volume has no guest, and its host fetches all of it.
+	RestoreFetching VolumeRestore = "fetching"
+)
+
+// Blocks reports whether the volume cannot be used yet.
+func (r VolumeRestore) Blocks() bool { return r == RestoreUnchecked || r == RestoreClearing }

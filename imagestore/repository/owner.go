@@ -1,0 +1,71 @@
+package repository
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+)
+
+// ownerFile names the cloud that keeps its backups in the repository. Only that cloud deletes anything.
+const ownerFile = "mica-owner.json"
+
+// ErrForeign says that another cloud owns the repository.
+var ErrForeign = errors.New("another cloud owns the repository")
+
+type ownership struct {
+	Owner string `json:"owner"`
+}
+
+// Owner returns the id of the cloud that owns the repository. It is empty if the owner file is missing or unreadable.
+func (r *Repository) Owner(ctx context.Context) (string, error) {
+	b, err := r.blobs.Get(ctx, ownerFile)
+	if errors.Is(err, ErrNotFound) {
+		return "", r.Reach(ctx)
+	}
+	var o ownership
+	if err != nil || json.Unmarshal(b, &o) != nil {
+		return "", err
+	}
+	return o.Owner, nil
+}
+
+// OwnedBy fails with ErrForeign if the repository has an owner that is not one of the given clouds.
+func (r *Repository) OwnedBy(ctx context.Context, clouds ...string) error {
+	owner, err := r.Owner(ctx)
+	for _, c := range clouds {
+		if c == owner {
+			return err
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if owner == "" {
+		return fmt.Errorf("%s has no owner file yet", r)
+	}
+	return fmt.Errorf("%w at %s", ErrForeign, r)
+}
+
+// SetOwner makes a cloud the owner, provided that the owner is still previous. Of two clouds that claim a repository
+// without an owner at the same time, one gets ErrForeign.
+func (r *Repository) SetOwner(ctx context.Context, cloud, previous string) error {
+	b, err := json.Marshal(ownership{cloud})
+	if err != nil {
+		return err
+	}
+	if err := r.blobs.Create(ctx, ownerFile, b); err != nil {
+		return err
+	}
+	owner, err := r.Owner(ctx)
+	if err == nil && owner != cloud && (owner == previous || owner == "") {
+		err = r.blobs.Put(ctx, ownerFile, b)
+	}
+	if err == nil {
+		err = r.blobs.Sync(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return r.OwnedBy(ctx, cloud)
+}

@@ -1,0 +1,71 @@
+package imagestore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/micacloud/mica/internal/atomicfile"
+)
+
+// The names under which snapshots carry the files that belong to a volume.
+const (
+	FileVariables = "uefi-variables"
+	FileTPM       = "tpm"
+)
+
+// RestoreFirmware writes the UEFI variables and the TPM state of a volume that is about to be restored.
+func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
+	path, err := s.volumePath(volume)
+	if err != nil {
+		return err
+	}
+	for name, extension := range map[string]string{FileVariables: variablesExtension, FileTPM: tpmExtension} {
+		if b, ok := files[name]; ok {
+			if err := atomicfile.Write(beside(path, extension), b, 0o600); err != nil {
+				return full(s.volumeDir(), err)
+			}
+		}
+	}
+	return nil
+}
+
+// SetAside renames whatever the storage holds of a volume, and reports whether there was a disk. A restore calls it
+// because storage can survive the loss of the servers: the old disk may be newer than the backup, so it is neither used
+// nor deleted. The new names end in .before-restore-TIME.
+func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (found bool, err error) {
+	path, err := s.volumePath(volume)
+	if err != nil {
+		return false, err
+	}
+	defer s.lockVolume(volume)()
+	suffix, renamed := ".before-restore-"+now.UTC().Format("20060102T150405Z"), false
+	for _, e := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension, extension} {
+		err := os.Rename(beside(path, e), beside(path, e)+suffix)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return false, err
+		}
+		renamed, found = renamed || err == nil, err == nil // the disk is the last one
+	}
+	if renamed {
+		if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {
+			return false, err
+		}
+	}
+	if s.ceph == nil {
+		return found, nil
+	}
+	s.ceph.known.Delete(volume)
+	image := s.ceph.image(volume)
+	if _, err := s.ceph.info(ctx, image); errors.Is(err, ErrNotFound) {
+		return found, nil
+	}
+	if _, err := s.ceph.rbd(ctx, "rename", image, image+suffix); err != nil {
+		return false, fmt.Errorf("set %s aside: %w", image, err)
+	}
+	return true, nil
+}
