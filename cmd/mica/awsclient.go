@@ -21,6 +21,7 @@ import (
 	"gopkg.in/ini.v1"
 
 	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 // awsClient calls the API as an account's user, from any machine, by what the AWS CLI has: a profile, or the environment.
@@ -85,7 +86,7 @@ func newAWSClient(cmd *cobra.Command) (*awsClient, error) {
 			return nil, fmt.Errorf("the CA bundle %s has no certificate", bundle)
 		}
 	}
-	c.http = &http.Client{Transport: t, Timeout: 5 * time.Minute}
+	c.http = &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: t, Timeout: 5 * time.Minute}
 	return c, nil
 }
 

@@ -60,7 +60,7 @@ func newGetter(cmd *cobra.Command) *download.Getter {
 
 // fetchImage has the server keep what source sends, and returns what it knows of the file.
 func (c *adminClient) fetchImage(cmd *cobra.Command, source string, digest download.Digest, in adminapi.Image) (stored adminapi.Image, err error) {
-	file, err := newGetter(cmd).Open(cmd.Context(), source)
+	file, err := newGetter(cmd).AllowHTTPMirrors().Open(cmd.Context(), source) // verified against digest below
 	if err != nil {
 		return stored, err
 	}

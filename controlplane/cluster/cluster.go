@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/redirect"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -82,7 +83,7 @@ func New(cfg Config) (*Cluster, error) {
 	if c.port, err = OpenPort(cfg.Listen, cfg.Address, cfg.Member, c, cfg.Log); err != nil {
 		return nil, err
 	}
-	c.client = &http.Client{Transport: &http.Transport{
+	c.client = &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: &http.Transport{
 		DialTLSContext: func(ctx context.Context, _, address string) (net.Conn, error) {
 			return c.dial(ctx, address, join.ProtoHTTP)
 		},

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 const pathReplace = "/v1/peer/replace"
@@ -77,7 +78,7 @@ func (b *Comeback) Run(ctx context.Context) (*pki.Member, error) {
 
 func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) error {
 	as := func(m *pki.Member) *http.Client {
-		return &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
+		return &http.Client{CheckRedirect: redirect.KeepHTTPS, Timeout: 30 * time.Second, Transport: &http.Transport{
 			TLSClientConfig: m.ClientConfig(join.ProtoHTTP, func(pki.Identity) error { return nil }), DisableKeepAlives: true,
 		}}
 	}

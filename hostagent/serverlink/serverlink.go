@@ -29,6 +29,7 @@ import (
 	"github.com/micacloud/mica/internal/atomicfile"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 // Link is a host's membership, kept in a folder.
@@ -79,7 +80,7 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 }
 
 func (u *Link) clientFor(proto string) *http.Client {
-	return &http.Client{Transport: &http.Transport{
+	return &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: &http.Transport{
 		DialTLSContext: func(ctx context.Context, _, address string) (net.Conn, error) {
 			return dialTLS(ctx, u.member, address, proto, u.Accept)
 		}, IdleConnTimeout: time.Minute, DisableKeepAlives: proto == pki.ProtoRenew,

@@ -28,7 +28,7 @@ func site(host, file string, content []byte) (list string) {
 		return s512 + "  " + file + "\n" + wrong + wrong + "  other.qcow2\n"
 	case "cloud-images.ubuntu.com":
 		return wrong + " *" + file + ".manifest\n" + s256 + " *" + file + "\n"
-	case "download.fedoraproject.org":
+	case "dl.fedoraproject.org":
 		return "-----BEGIN PGP SIGNED MESSAGE-----\nHash: SHA256\n\n# " + file + ": 582811648 bytes\nSHA256 (" + file + ") = " + s256 + "\n-----BEGIN PGP SIGNATURE-----\n\niQIzBAEBCAAdFiEE\n-----END PGP SIGNATURE-----\n"
 	case "dl.rockylinux.org", "cloud.centos.org":
 		return "# " + file + ": 645988352 bytes\nSHA256 (" + file + ") = " + s256 + "\nSHA256 (x" + file + ") = " + wrong + "\n"

@@ -4,7 +4,7 @@
 # title      for people
 # user       whom to log in as
 # url        the image. {arch} is what the site calls the processor: x86_64 and aarch64, unless arch says otherwise
-# checksums  the published list of SHA-256 or SHA-512, relative to url. {file} is the image's file name
+# checksums  the published list of SHA-256 or SHA-512, absolute or relative to url. {file} is the image's file name
 # note       what else there is to know
 images:
 - name: debian/13
@@ -37,16 +37,17 @@ images:
   url: https://cloud-images.ubuntu.com/releases/jammy/release/ubuntu-22.04-server-cloudimg-{arch}.img
   checksums: SHA256SUMS
   arch: {x86_64: amd64, arm64: arm64}
+# download.fedoraproject.org redirects to mirrors that others run, so the checksums come from Fedora's own server.
 - name: fedora/45
   title: Fedora Cloud 45
   user: fedora
   url: https://download.fedoraproject.org/pub/fedora/linux/releases/45/Cloud/{arch}/images/Fedora-Cloud-Base-Generic-45-1.4.{arch}.qcow2
-  checksums: Fedora-Cloud-45-1.4-{arch}-CHECKSUM
+  checksums: https://dl.fedoraproject.org/pub/fedora/linux/releases/45/Cloud/{arch}/images/Fedora-Cloud-45-1.4-{arch}-CHECKSUM
 - name: fedora/44
   title: Fedora Cloud 44
   user: fedora
   url: https://download.fedoraproject.org/pub/fedora/linux/releases/44/Cloud/{arch}/images/Fedora-Cloud-Base-Generic-44-1.7.{arch}.qcow2
-  checksums: Fedora-Cloud-44-1.7-{arch}-CHECKSUM
+  checksums: https://dl.fedoraproject.org/pub/fedora/linux/releases/44/Cloud/{arch}/images/Fedora-Cloud-44-1.7-{arch}-CHECKSUM
 - name: rocky/10
   title: Rocky Linux 10
   user: rocky

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"golang.org/x/net/http/httpproxy"
+
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 // A Getter says how files are fetched.
@@ -27,13 +29,22 @@ type Getter struct {
 }
 
 // New returns a Getter with the usual patience. It goes through the proxy that the
-// environment names (HTTPS_PROXY, HTTP_PROXY, NO_PROXY).
+// environment names (HTTPS_PROXY, HTTP_PROXY, NO_PROXY). It refuses a redirect from HTTPS to HTTP.
 func New(say func(string)) *Getter {
 	t := http.DefaultTransport.(*http.Transport).Clone()
 	proxy := httpproxy.FromEnvironment().ProxyFunc()
 	t.Proxy = func(r *http.Request) (*url.URL, error) { return proxy(r.URL) }
 	t.DialContext = (&net.Dialer{Timeout: 10 * time.Second}).DialContext
-	return &Getter{Client: &http.Client{Transport: t}, Silence: time.Minute, Pause: time.Second, Tries: 6, Say: say}
+	client := &http.Client{Transport: t, CheckRedirect: redirect.KeepHTTPS}
+	return &Getter{Client: client, Silence: time.Minute, Pause: time.Second, Tries: 6, Say: say}
+}
+
+// AllowHTTPMirrors returns a copy of the Getter that also follows redirects from HTTPS to HTTP, as the mirror networks
+// of distributions send them. Use it only for a file that is verified against a digest from a trusted source.
+func (g *Getter) AllowHTTPMirrors() *Getter {
+	copied, client := *g, *g.Client
+	client.CheckRedirect, copied.Client = nil, &client
+	return &copied
 }
 
 // Small returns a file of up to a megabyte, such as a list of checksums, or gives up after
@@ -191,6 +202,9 @@ func (f *File) connect(source string) error {
 	if err != nil {
 		if cause := context.Cause(ctx); cause != nil {
 			err = cause
+		}
+		if errors.Is(err, redirect.ErrDowngrade) {
+			return errors.Unwrap(err) // without the target's URL, which may contain a signature
 		}
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 // The protocols of a server's cluster port, told apart by TLS (ALPN).
@@ -120,7 +121,7 @@ func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*A
 		InsecureSkipVerify: true, // the token's digest says who it must be
 		VerifyConnection:   pki.VerifyByDigest(token.Digest),
 	}
-	client := &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{TLSClientConfig: cfg, DisableKeepAlives: true}}
+	client := &http.Client{CheckRedirect: redirect.KeepHTTPS, Timeout: 30 * time.Second, Transport: &http.Transport{TLSClientConfig: cfg, DisableKeepAlives: true}}
 	limit := time.Now().Add(trying)
 	for {
 		out, err := once(ctx, client, addresses, r)
