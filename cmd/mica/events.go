@@ -35,22 +35,20 @@ func (s *serverProcess) newTargets() *eventbus.Targets {
 	return &eventbus.Targets{Operator: s.cfg.AccountID, Commands: s.cfg.eventCommands, Dir: filepath.Join(s.cfg.DataDir, "events"), Reach: s.cfg.eventReach, Mail: s.cfg.mailer}
 }
 
-// newMailer returns nil without a mail server.
-func (c *config) newMailer() (*eventbus.Mailer, error) {
-	server, err := secretText("smtp", c.SMTP)
-	if err != nil || server == "" {
-		return nil, err
-	}
-	return eventbus.NewMailer(server, c.SMTPFrom)
-}
-
 // events streams what happens, as JSON lines, or lists what waits for its targets. The stream ends
 // with ctx, and when another server leads: that one has what follows.
 func (s *serverProcess) events(ctx context.Context, w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	if r.FormValue("follow") == "" {
 		for d := range store.Deliveries.Prefix(s.node.Stale(), "due", "") {
-			_ = json.NewEncoder(w).Encode(map[string]any{"account": d.Account, "rule": strings.TrimPrefix(d.Rule, store.Key(d.Account, d.Region, "")), "target": d.Target, "tries": d.Tries, "next": d.Next, "event": json.RawMessage(d.Event)})
+			row := map[string]any{
+				"account": d.Account, "rule": strings.TrimPrefix(d.Rule, store.Key(d.Account, d.Region, "")), "target": d.Target,
+				"tries": d.Tries, "next": d.Next, "event": json.RawMessage(d.Event),
+			}
+			if reason := s.bus.LastError(d.ID); reason != "" {
+				row["error"] = reason
+			}
+			_ = json.NewEncoder(w).Encode(row)
 		}
 		return
 	}
@@ -93,7 +91,7 @@ func eventsCommand() *cobra.Command {
 	var follow bool
 	var account string
 	c := &cobra.Command{
-		Use: "events", Short: "Show events that wait for their targets, or with --follow what happens from now on", Args: cobra.NoArgs,
+		Use: "events", Short: "Show events that wait for their targets and why, or with --follow what happens from now on", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := newAdminClient(cmd)
 			if err != nil {

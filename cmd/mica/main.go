@@ -45,11 +45,9 @@ func root() *cobra.Command {
 		SilenceErrors: true,
 	}
 	c.PersistentFlags().String("config", "", "configuration file (YAML); MICA_* in the environment and flags win over it")
-	c.PersistentFlags().String("data-dir", "/var/lib/mica", "where state, images and volumes are kept")
-	c.PersistentFlags().String("run-dir", "/run/mica", "where sockets are")
-	c.PersistentFlags().String("name-prefix", "mica", "what the names of this Mica's namespaces, links, chains and domains begin with")
+	globalFlags(c.PersistentFlags())
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), tokenCommand(), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
-	c.AddCommand(quotaCommand(), eventsCommand())
+	c.AddCommand(quotaCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), instanceCommand(), backupCommand())
 	refuseUnknown(c)
 	return c

@@ -371,7 +371,8 @@ func (s *serverProcess) leadership() <-chan struct{} {
 
 // answeredHere names what each server says for itself.
 func answeredHere(r *http.Request) bool {
-	return r.URL.Path == "/healthz" || r.URL.Path == "/v1/status" || r.URL.Path == "/v1/access" || r.URL.Path == pathLogin || r.URL.Path == adminapi.PathImageFile
+	return r.URL.Path == "/healthz" || r.URL.Path == "/v1/status" || r.URL.Path == "/v1/access" || r.URL.Path == pathLogin || r.URL.Path == adminapi.PathImageFile ||
+		r.URL.Path == pathTestMail
 }
 
 const (

@@ -185,6 +185,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	s.mirror(c, "/v1/peer/metrics", &samples.Mirror)
 	s.mirror(c, "/v1/peer/log-events", &logEvents.Mirror)
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
+	s.admin.HandleFunc("POST "+pathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { parts.Lead(c) })
 	bg.wg.Go(func() {
 		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {

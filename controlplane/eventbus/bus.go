@@ -39,6 +39,7 @@ const (
 func (b *Bus) Run(ctx context.Context) {
 	t := time.NewTicker(b.Every)
 	defer t.Stop()
+	defer b.DB.failures.reset() // the next leader continues the deliveries
 	for {
 		for b.Work(ctx) && ctx.Err() == nil {
 		}
@@ -299,6 +300,7 @@ func target(r store.Reader, d *model.Delivery) (*model.EventRule, *model.EventTa
 // settle forgets a delivery that arrived, or is given up, and has the others tried again later.
 func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 	if failed == nil {
+		b.DB.failures.forget(d.ID)
 		return store.Deliveries.Delete(tx, d.ID)
 	}
 	next := *d
@@ -306,7 +308,12 @@ func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 	_, t := target(tx, d)
 	if t == nil || errors.Is(failed, ErrFinal) || next.Tries > t.Retries || tx.Now().Sub(d.Made) > t.MaxAge {
 		b.Log.Warn("an event is given up", "account", d.Account, "rule", d.Rule, "delivery", d.ID, "tries", next.Tries, "err", failed)
+		b.DB.failures.forget(d.ID)
 		return store.Deliveries.Delete(tx, d.ID)
+	}
+	if b.DB.failures.record(d.ID, failed) {
+		b.Log.Warn("a delivery failed and will be retried; `mica events` shows its last error",
+			"account", d.Account, "rule", d.Rule, "delivery", d.ID, "err", failed)
 	}
 	next.Next = tx.Now().Add(min(time.Second<<min(next.Tries-1, 10), maxPause))
 	return store.Deliveries.Put(tx, &next)

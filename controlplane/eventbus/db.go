@@ -23,6 +23,8 @@ type DB struct {
 	mu    sync.Mutex
 	watch map[chan []*model.Event]bool
 	wake  chan struct{}
+
+	failures failures
 }
 
 // Wrap returns a DB over another.

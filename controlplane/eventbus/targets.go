@@ -22,7 +22,10 @@ import (
 )
 
 // ErrFinal says that another try would fail as well.
-var ErrFinal = errors.New("this will not do")
+var ErrFinal = errors.New("permanent failure")
+
+// final marks an error as ErrFinal.
+func final(err error) error { return fmt.Errorf("%w: %w", err, ErrFinal) }
 
 // Targets are what events can be sent to.
 type Targets struct {
@@ -102,11 +105,11 @@ func (t *Targets) Send(ctx context.Context, r *model.EventRule, to *model.EventT
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	if err := t.Check(r.Account, to.ARN); err != nil {
-		return errors.Join(err, ErrFinal)
+		return final(err)
 	}
 	body, err := shape(r, to, event)
 	if err != nil {
-		return errors.Join(err, ErrFinal)
+		return final(err)
 	}
 	if name, ok := strings.CutPrefix(to.ARN, commandARN); ok {
 		return t.run(ctx, t.Commands[name], r, body)
@@ -149,7 +152,7 @@ func (t *Targets) append(path string, body []byte) error {
 func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) error {
 	u, err := webhook(to.ARN)
 	if err != nil {
-		return errors.Join(err, ErrFinal)
+		return final(err)
 	}
 	q := u.Query()
 	for k, v := range to.Query {
@@ -158,7 +161,7 @@ func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) 
 	u.RawQuery = q.Encode()
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, u.String(), bytes.NewReader(body))
 	if err != nil {
-		return errors.Join(err, ErrFinal)
+		return final(err)
 	}
 	req.Header.Set("Content-Type", "application/json")
 	req.Header.Set("User-Agent", "Mica-Events")

@@ -113,19 +113,19 @@ var messageTries = model.EventTarget{Retries: 200, MaxAge: 24 * time.Hour}
 func (t *Targets) toSubscriber(ctx context.Context, s *model.Subscription, text string) error {
 	var m Message
 	if err := json.Unmarshal([]byte(text), &m); err != nil {
-		return errors.Join(err, ErrFinal)
+		return final(err)
 	}
 	if store.Closed(s.Endpoint) {
 		return errors.New("the key that sealed the endpoint is not here")
 	}
 	switch {
 	case m.Type == confirmation:
-		return t.Mail.send(ctx, s.Endpoint, "Confirm your subscription", fmt.Sprintf("This address was subscribed to the topic\n%s\n\nIf you want its messages, run this, or pass it on to who subscribed you:\n\n"+
+		return t.Mail.Send(ctx, s.Endpoint, "Confirm your subscription", fmt.Sprintf("This address was subscribed to the topic\n%s\n\nIf you want its messages, run this, or pass it on to who subscribed you:\n\n"+
 			"aws sns confirm-subscription --region %s --topic-arn %[1]s --token %[3]s\n\nOtherwise ignore this mail.\n", s.Topic, s.Region, s.Token))
 	case s.Protocol == "email":
-		return t.Mail.send(ctx, s.Endpoint, m.Subject, m.Message+"\n\n-- \nSubscription: "+s.ID+"\n")
+		return t.Mail.Send(ctx, s.Endpoint, m.Subject, m.Message+"\n\n-- \nSubscription: "+s.ID+"\n")
 	case s.Protocol == "email-json":
-		return t.Mail.send(ctx, s.Endpoint, m.Subject, text)
+		return t.Mail.Send(ctx, s.Endpoint, m.Subject, text)
 	}
 	u, err := url.Parse(s.Endpoint)
 	if err != nil {

@@ -100,6 +100,8 @@ fails("InvalidParameter", sns.publish, TopicArn=topic, Subject="a\r\nBcc: bob@ex
 sns.publish(TopicArn=topic, Message="too early")`)
 	b.wait(t, `^/pager secret .*"Message":"too early"`)
 	token := b.wait(t, `^<amy@example.org> Confirm .*--token (\w+)`)[1]
+	m.CLI("mail", "test", "ops@example.org")
+	b.wait(t, `^<ops@example.org> Test mail from Mica`)
 	b.with(func() { b.away = true })
 	user.Python(begin + `
 sns.confirm_subscription(TopicArn=topic, Token="` + token + `")
@@ -112,6 +114,9 @@ cw.put_metric_alarm(AlarmName="slow", Namespace="App", MetricName="slow", Dimens
     ComparisonOperator="GreaterThanThreshold", AlarmActions=[topic, "arn:aws:mica:::webhook/" + site + "/chat"])
 until("the alarm", lambda: cw.describe_alarms(StateValue="ALARM")["MetricAlarms"])`)
 	b.wait(t, `^/lines .*"/cart 700".*"/cart 20"`)
+	testkit.Wait(t, 2*time.Minute, "the reason why the mail waits", func() bool {
+		return regexp.MustCompile(`"error":"mail server [^"]*421 .*later`).MatchString(m.CLI("events"))
+	})
 	m.Kill()
 	b.with(func() { b.away = false })
 	m.Up()

@@ -1,0 +1,216 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/netip"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/imagestore/repository"
+)
+
+var (
+	regionName  = regexp.MustCompile(`^[a-z]{2}(-[a-z]+)+-[0-9]$`)
+	accountName = regexp.MustCompile(`^[0-9]{12}$`)
+	prefixName  = regexp.MustCompile(`^[a-z][a-z0-9]{0,7}$`)
+)
+
+// check validates the settings and derives the untagged fields of config. An error names the
+// file and line, or the variable, that has the wrong value.
+func (c *config) check() error {
+	steps := []func() error{c.checkRegions, c.checkProcess, c.checkHost, c.checkAPI, c.checkLists, c.checkPaths}
+	if !c.hostOnly {
+		steps = append(steps, c.checkServer)
+	}
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// blame prefixes an error with the origin of a setting. It returns nil for a nil error.
+func (c *config) blame(setting string, err error) error {
+	if origin := c.origins[setting]; err != nil && origin != "" {
+		return fmt.Errorf("%s: %w", origin, err)
+	}
+	return err
+}
+
+// require returns an error that says what a setting must be, unless ok is true.
+func (c *config) require(ok bool, setting string, value any, wanted string) error {
+	if ok {
+		return nil
+	}
+	return c.blame(setting, fmt.Errorf("%s %q: must be %s", setting, fmt.Sprint(value), wanted))
+}
+
+// named is blame for an error that does not name the setting.
+func (c *config) named(setting string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return c.blame(setting, fmt.Errorf("%s: %w", setting, err))
+}
+
+func (c *config) checkRegions() (err error) {
+	for _, r := range c.Region {
+		name, zones, hasZones := strings.Cut(r, "=")
+		if err := c.require(regionName.MatchString(name), "region", name, "a name such as eu-central-1"); err != nil {
+			return err
+		}
+		setting, letters := "zones", c.Zones
+		if hasZones {
+			setting, letters = "region", strings.Split(zones, "+")
+		}
+		region := regionConfig{Name: name}
+		for _, z := range letters {
+			if z = strings.TrimPrefix(z, name); len(z) != 1 || z < "a" || z > "z" {
+				return c.named(setting, fmt.Errorf("zone %q of %s must be a letter, or a name such as %[2]sa", z, name))
+			}
+			region.Zones = append(region.Zones, name+z)
+		}
+		c.regions = append(c.regions, region)
+	}
+	if len(c.regions) == 0 {
+		return c.named("region", errors.New("at least one region is required"))
+	}
+	if len(c.regions[0].Zones) == 0 {
+		return c.named("zones", errors.New("at least one zone is required"))
+	}
+	c.HostZone, err = c.zone(cmp.Or(c.HostZone, c.regions[0].Zones[0]))
+	return c.named("host-zone", err)
+}
+
+// checkProcess checks what servers and hosts both have.
+func (c *config) checkProcess() (err error) {
+	c.pool, err = netip.ParsePrefix(c.PublicPool)
+	isPool := err == nil && c.pool.Addr().Is4() && c.pool == c.pool.Masked()
+	isLevel := new(slog.Level).UnmarshalText([]byte(c.LogLevel)) == nil
+	return cmp.Or(
+		c.require(prefixName.MatchString(c.NamePrefix), "name-prefix", c.NamePrefix, "1 to 8 lower-case letters and digits"),
+		c.require(isPool, "public-pool", c.PublicPool, "an IPv4 network such as 198.19.0.0/24"),
+		c.require(isLevel, "log-level", c.LogLevel, "debug, info, warn or error"),
+		c.require(c.LogFormat == "text" || c.LogFormat == "json", "log-format", c.LogFormat, "text or json"),
+		c.checkAddress("listen", c.Listen),
+		c.checkAddress("listen-http", c.ListenHTTP),
+		c.checkAddress("listen-dns", c.ListenDNS),
+		c.checkAddress("listen-metrics", c.ListenMetrics),
+		c.checkAddress("serial-console-listen", c.SerialListen),
+		c.checkAddress("cluster-listen", c.ClusterListen),
+	)
+}
+
+func (c *config) checkAddress(setting, address string) error {
+	_, _, err := net.SplitHostPort(address)
+	return c.require(address == "" || err == nil, setting, address, "HOST:PORT or :PORT, or empty for none")
+}
+
+func (c *config) checkHost() error {
+	// A server has no flags for these two, but it may share its file with a host.
+	c.Hypervisor, c.Accel = cmp.Or(c.Hypervisor, "sim"), cmp.Or(c.Accel, "auto")
+	_, sizeErr := size(c.SimMemory)
+	return cmp.Or(
+		c.require(c.Hypervisor == "libvirt" || c.Hypervisor == "sim", "hypervisor", c.Hypervisor, "libvirt or sim"),
+		c.require(slices.Contains([]string{"auto", "kvm", "tcg"}, c.Accel), "accel", c.Accel, "auto, kvm or tcg"),
+		c.require(c.TunnelPort >= 0 && c.TunnelPort <= 65535, "tunnel-port", c.TunnelPort, "a UDP port"),
+		c.require(c.MovePort >= 0 && c.MovePort <= 65535, "migration-port", c.MovePort, "a TCP port, or 0 for none"),
+		c.require(c.SimMemory == "" || sizeErr == nil, "sim-memory", c.SimMemory, "a size such as 512M or 256G"),
+	)
+}
+
+// checkServer checks settings for which a host has no flags, and therefore no valid defaults.
+func (c *config) checkServer() error {
+	return cmp.Or(
+		c.require(accountName.MatchString(c.AccountID), "account-id", c.AccountID, "12 digits"),
+		c.require(c.Placement == "spread" || c.Placement == "pack", "placement", c.Placement, "spread or pack"),
+		c.require(c.CPURatio >= 1, "cpu-overcommit", c.CPURatio, "at least 1"),
+		c.require(c.MemRatio >= 0.1 && c.MemRatio <= 10, "memory-overcommit", c.MemRatio, "from 0.1 to 10"),
+		c.require(c.DiskRatio >= 0.1 && c.DiskRatio <= 1000, "disk-overcommit", c.DiskRatio, "from 0.1 to 1000"),
+		c.require(c.Metadata == "optional" || c.Metadata == "required", "metadata-tokens", c.Metadata, "optional or required"),
+		c.require(c.HostLease >= time.Second, "host-lease", c.HostLease, "at least 1s"),
+	)
+}
+
+// checkAPI checks a server's optional settings.
+func (c *config) checkAPI() (err error) {
+	if (c.RootKey == "") != (c.RootPass == "") {
+		err := errors.New("root-access-key and root-secret-key go together")
+		if c.RootKey == "" {
+			return c.blame("root-secret-key", err)
+		}
+		return c.blame("root-access-key", err)
+	}
+	if c.mailer, err = c.newMailer(); err != nil {
+		return err
+	}
+	if c.Trails != "" {
+		if _, err := repository.At(c.Trails); err != nil {
+			return c.named("trails", err)
+		}
+	}
+	return c.require(c.SpotReserve >= 0 && c.SpotReserve <= 50, "spot-reserve", c.SpotReserve, "from 0 to 50")
+}
+
+func (c *config) checkLists() (err error) {
+	if c.reach, err = parseNetworks(c.GuestReach); err != nil {
+		return c.named("guest-reach", err)
+	}
+	if c.eventReach, err = parseNetworks(c.EventReach); err != nil {
+		return c.named("event-reach", err)
+	}
+	if c.imageReach, err = parseNetworks(c.ImageReach); err != nil {
+		return c.named("image-reach", err)
+	}
+	if c.Resolvers, err = parseResolvers(c.Resolvers); err != nil {
+		return c.blame("guest-resolvers", err)
+	}
+	if c.quotas, err = parseQuotas(c.Quota); err != nil {
+		return c.blame("quota", err)
+	}
+	if c.audit, err = parseAudit(c.Audit); err != nil {
+		return c.blame("audit", err)
+	}
+	if c.eventCommands, err = parseCommands(c.EventCommand); err != nil {
+		return c.blame("event-command", err)
+	}
+	c.imageBuckets, err = parseBuckets(c.ImageBucket)
+	return c.blame("image-bucket", err)
+}
+
+// checkPaths also makes the paths absolute and fills in those that default to the data directory.
+func (c *config) checkPaths() (err error) {
+	if c.DataDir, err = filepath.Abs(c.DataDir); err != nil {
+		return err
+	}
+	c.KeyFile, c.StorageDir = c.keyFile(), cmp.Or(c.StorageDir, c.DataDir)
+	for _, path := range []*string{&c.KeyFile, &c.StorageDir, &c.RunDir} {
+		if *path, err = filepath.Abs(*path); err != nil {
+			return err
+		}
+	}
+	if inside, err := filepath.Rel(c.DataDir, c.KeyFile); err == nil && filepath.IsLocal(inside) {
+		return c.named("key-file", fmt.Errorf("%s is in the data directory, so a copy of that directory "+
+			"would contain both the secrets and their keys; choose another place", c.KeyFile))
+	}
+	if c.Snapshots == "" {
+		c.Snapshots = filepath.Join(c.DataDir, "snapshots")
+	} else if _, err := repository.At(c.Snapshots); err != nil {
+		return c.named("snapshots", err)
+	}
+	if c.StorageName != "" && c.StorageDir == c.DataDir {
+		return c.named("storage-name", errors.New("shared storage needs its own storage-dir"))
+	}
+	if c.CephPool != "" && c.StorageName == "" {
+		return c.named("ceph-pool", errors.New("it needs storage-name and storage-dir, the same on all hosts that share the pool"))
+	}
+	return nil
+}

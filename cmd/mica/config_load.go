@@ -1,0 +1,255 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/internal/atomicfile"
+)
+
+// A layer holds the settings of one source by name. Every value is held by a flag and was parsed by
+// that flag, so the same text has the same meaning in every source.
+type layer map[string]setting
+
+type setting struct {
+	value  pflag.Value
+	origin string // for errors: a file and line, or a variable; empty for flags and defaults
+}
+
+// settingFlags returns a new set of all settings with their defaults. All commands read the same file,
+// so each command accepts the settings of the others.
+func settingFlags() *pflag.FlagSet {
+	all := pflag.NewFlagSet("settings", pflag.ContinueOnError)
+	globalFlags(all)
+	for _, c := range []*cobra.Command{upCommand(), serverCommand(), agentCommand()} {
+		all.AddFlagSet(c.Flags())
+	}
+	return all
+}
+
+// loadConfig reads the settings of a command. In rising precedence they come from the defaults,
+// the data directory, the file that --config names, the environment and the flags.
+func loadConfig(cmd *cobra.Command) (*config, error) {
+	defaults, flags := flagLayers(cmd)
+	file, err := fileLayer(cmd)
+	if err != nil {
+		return nil, err
+	}
+	env, err := envLayer(defaults)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := mergeLayers(defaults, file, env, flags).storedLayer()
+	if err != nil {
+		return nil, err
+	}
+	return mergeLayers(defaults, stored, file, env, flags), nil
+}
+
+// mergeLayers fills a config. A later layer wins over an earlier one.
+func mergeLayers(layers ...layer) *config {
+	c := &config{origins: map[string]string{}}
+	fields := reflect.ValueOf(c).Elem()
+	for _, l := range layers {
+		for i := range fields.NumField() {
+			name := fields.Type().Field(i).Tag.Get("flag")
+			if s, ok := l.lookup(name); ok {
+				assignField(fields.Field(i), s.value)
+				c.origins[name] = s.origin
+			}
+		}
+	}
+	return c
+}
+
+// lookup finds a setting. It accepts zone, which is the name that `mica agent` has for host-zone.
+func (l layer) lookup(name string) (setting, bool) {
+	s, ok := l[name]
+	if zone, has := l["zone"]; !ok && has && name == "host-zone" && zone.value.String() != "" {
+		return zone, true
+	}
+	return s, ok
+}
+
+// assignField copies a flag's value to a field. It drops spaces around the items of a list, as in "a, b".
+func assignField(field reflect.Value, value pflag.Value) {
+	list, ok := value.(pflag.SliceValue)
+	if !ok {
+		field.Set(reflect.ValueOf(value).Elem().Convert(field.Type())) // pflag's scalars are pointers to the basic types
+		return
+	}
+	var items []string
+	for _, item := range list.GetSlice() {
+		items = append(items, strings.TrimSpace(item))
+	}
+	field.Set(reflect.ValueOf(items))
+}
+
+// flagLayers splits a command's settings into those that were left at their defaults and those that were given.
+// A flag that only shares its name with a setting, such as the single --region of a tool, is in neither.
+func flagLayers(cmd *cobra.Command) (defaults, given layer) {
+	defaults, given = layer{}, layer{}
+	all := settingFlags()
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if known := all.Lookup(f.Name); known == nil || known.Value.Type() != f.Value.Type() {
+			return
+		}
+		if f.Changed {
+			given[f.Name] = setting{value: f.Value}
+		} else {
+			defaults[f.Name] = setting{value: f.Value}
+		}
+	})
+	return defaults, given
+}
+
+// envLayer reads the variables of the settings that the command line left at their defaults.
+func envLayer(defaults layer) (layer, error) {
+	out := layer{}
+	var errs []error
+	settingFlags().VisitAll(func(f *pflag.Flag) {
+		variable := envName(f.Name)
+		text, isSet := os.LookupEnv(variable)
+		if _, wanted := defaults[f.Name]; !wanted || !isSet {
+			return
+		}
+		if err := setText(f, text); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", variable, err))
+		}
+		out[f.Name] = setting{f.Value, variable}
+	})
+	return out, errors.Join(errs...)
+}
+
+func envName(setting string) string {
+	return "MICA_" + strings.ToUpper(strings.ReplaceAll(setting, "-", "_"))
+}
+
+// flagFormats describes what each type of flag accepts. The parsers' own errors name Go functions.
+var flagFormats = map[string]string{
+	"bool":        "true or false",
+	"int":         "a whole number",
+	"float64":     "a number such as 1.5",
+	"duration":    "a duration with the unit s, m or h, such as 30s, 1h30m or 2160h (90 days)",
+	"stringSlice": "a list separated by commas, with double quotes only around whole items",
+}
+
+// setText parses a text as the flag's argument.
+func setText(f *pflag.Flag, text string) error {
+	if f.Value.Type() == "stringSlice" && strings.ContainsAny(text, "\r\n") {
+		// The flag would silently ignore all lines but the first. Each line counts as one use of the flag.
+		for _, line := range strings.FieldsFunc(text, func(r rune) bool { return r == '\r' || r == '\n' }) {
+			if err := setText(f, line); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	if text == "" && slices.Contains([]string{"0", "0s", "false"}, f.DefValue) && f.Value.Type() != "string" {
+		return nil // an empty value could mean zero or the default, and here both are the same
+	}
+	if err := f.Value.Set(text); err != nil {
+		return fmt.Errorf("%s %q: must be %s", f.Name, text, flagFormats[f.Value.Type()])
+	}
+	return nil
+}
+
+// fileLayer reads the file that --config names.
+func fileLayer(cmd *cobra.Command) (layer, error) {
+	path, _ := cmd.Flags().GetString("config")
+	if path == "" {
+		return nil, nil
+	}
+	return readLayer(path, func(name string) error {
+		if cmd.Flags().Lookup(name) != nil {
+			return nil // a flag such as --json is no setting, but earlier releases allowed it in the file
+		}
+		if like := similarSetting(name); like != "" {
+			return fmt.Errorf("unknown setting %q; did you mean %q?", name, like)
+		}
+		return fmt.Errorf("unknown setting %q; `mica up --help` lists the settings", name)
+	})
+}
+
+// similarSetting returns the setting that a name spells in another style, such as audit_keep, or "".
+func similarSetting(name string) string {
+	name = strings.TrimPrefix(strings.ToLower(name), "mica_")
+	letters := strings.NewReplacer("-", "", "_", "", " ", "", ".", "")
+	like := ""
+	settingFlags().VisitAll(func(f *pflag.Flag) {
+		if letters.Replace(f.Name) == letters.Replace(name) {
+			like = f.Name
+		}
+	})
+	return like
+}
+
+// storedLayer reads the settings in the data directory. They were written when the installation began, when this
+// machine joined a cluster, or by a restore. Unknown names are ignored, because a later release may have written them.
+func (c *config) storedLayer() (layer, error) {
+	stored, err := readLayer(c.settingsFile(), func(string) error { return nil })
+	formerDefaults := map[string]string{nestedSetting: "true"}
+	switch {
+	case errors.Is(err, fs.ErrPermission):
+		return nil, nil // tools also run as other users
+	case errors.Is(err, fs.ErrNotExist):
+		if !exists(c.raftDir()) {
+			return nil, nil
+		}
+		stored, formerDefaults["public-pool"] = layer{}, firstPool
+	case err != nil:
+		return nil, err
+	}
+	dropMisreadDurations(stored)
+	// An installation that is older than a setting, or than its present default, keeps the behavior that it had.
+	all := settingFlags()
+	for name, text := range formerDefaults {
+		if _, ok := stored[name]; ok {
+			continue
+		}
+		if err := all.Set(name, text); err != nil {
+			return nil, err
+		}
+		stored[name] = setting{value: all.Lookup(name).Value}
+	}
+	return stored, nil
+}
+
+// dropMisreadDurations removes durations below a millisecond. Earlier releases read `audit-keep: 90` as
+// 90 nanoseconds, and passed that value on to joining servers and to backups.
+func dropMisreadDurations(stored layer) {
+	for name, s := range stored {
+		if s.value.Type() != "duration" {
+			continue
+		}
+		if d, err := time.ParseDuration(s.value.String()); err == nil && d > 0 && d < time.Millisecond {
+			slog.Warn("ignoring a stored duration that an earlier release read without its unit; correct or remove it",
+				"origin", s.origin, "setting", name, "value", d)
+			delete(stored, name)
+		}
+	}
+}
+
+// keepDefaults stores the defaults that a new installation takes from this release, so that a later
+// release with other defaults does not change the installation.
+func (c *config) keepDefaults() error {
+	if exists(c.raftDir()) || exists(c.settingsFile()) {
+		return nil
+	}
+	b, err := json.Marshal(map[string]any{"public-pool": defaultPool, nestedSetting: false})
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(c.settingsFile(), b, 0o600)
+}

@@ -1,0 +1,106 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/ec2"
+	"github.com/micacloud/mica/imagestore/repository"
+)
+
+// parseNetworks reads IPv4 networks; an address is one of its own.
+func parseNetworks(all []string) (out []netip.Prefix, err error) {
+	for _, s := range all {
+		p, err := netip.ParsePrefix(s)
+		if a, single := netip.ParseAddr(s); single == nil {
+			p, err = netip.PrefixFrom(a, a.BitLen()), nil
+		}
+		if err != nil || !p.Addr().Is4() || p != p.Masked() {
+			return nil, fmt.Errorf("%q: an IPv4 address, or a network such as 192.168.50.0/24, is wanted", s)
+		}
+		out = append(out, p)
+	}
+	return out, nil
+}
+
+var bucketName = regexp.MustCompile(`^([0-9]{12}/)?[a-z0-9][a-z0-9.-]{1,62}$`)
+
+// parseBuckets reads name=place.
+func parseBuckets(all []string) (map[string]string, error) {
+	out := map[string]string{}
+	for _, s := range all {
+		name, place, _ := strings.Cut(s, "=")
+		if !bucketName.MatchString(name) {
+			return nil, fmt.Errorf("image-bucket %q: NAME=PLACE or ACCOUNT/NAME=PLACE is wanted, with a name of lower-case letters, digits, dots and hyphens", s)
+		}
+		if _, err := repository.At(place); err != nil {
+			return nil, fmt.Errorf("image-bucket %s: %w", name, err)
+		}
+		out[name] = place
+	}
+	return out, nil
+}
+
+// parseResolvers reads addresses of DNS servers, and gives those without a port theirs.
+func parseResolvers(all []string) (out []string, err error) {
+	for _, s := range all {
+		at, err := netip.ParseAddrPort(s)
+		if a, plain := netip.ParseAddr(s); plain == nil {
+			at, err = netip.AddrPortFrom(a, 53), nil
+		}
+		if err != nil || at.Port() == 0 {
+			return nil, fmt.Errorf("guest-resolvers %q: an address such as 192.0.2.53, or 192.0.2.53:5353, is wanted", s)
+		}
+		out = append(out, at.String())
+	}
+	return out, nil
+}
+
+// parseQuotas reads name=number.
+func parseQuotas(all []string) (map[string]int, error) {
+	known := maps.Collect(ec2.QuotaNames())
+	out := map[string]int{}
+	for _, s := range all {
+		name, number, _ := strings.Cut(s, "=")
+		n, err := strconv.Atoi(number)
+		if _, ok := known[name]; !ok || err != nil || n < 0 {
+			return nil, fmt.Errorf("quota %q: name=number is wanted, with one of the names %s", s, strings.Join(slices.Sorted(maps.Keys(known)), ", "))
+		}
+		out[name] = n
+	}
+	return out, nil
+}
+
+// secretText returns what a flag with a secret says: the secret, or @FILE with the secret in it.
+func secretText(flag, value string) (string, error) {
+	path, isFile := strings.CutPrefix(value, "@")
+	if !isFile {
+		return value, nil
+	}
+	content, err := readText(path)
+	if err != nil {
+		return "", fmt.Errorf("--%s: %w", flag, err)
+	}
+	text := strings.TrimSpace(content)
+	if text == "" {
+		return "", fmt.Errorf("--%s: %s is empty", flag, path)
+	}
+	return text, nil
+}
+
+// size reads a number of bytes such as 256G and returns MiB.
+func size(s string) (int64, error) {
+	units := map[byte]int64{'M': 1, 'G': 1 << 10, 'T': 1 << 20}
+	if s != "" && units[s[len(s)-1]] > 0 {
+		n, err := strconv.ParseInt(s[:len(s)-1], 10, 64)
+		if err == nil && n > 0 {
+			return n * units[s[len(s)-1]], nil
+		}
+	}
+	return 0, fmt.Errorf("%q: a size such as 512M or 256G is wanted", s)
+}
