@@ -103,7 +103,7 @@ func (m *Mailer) deliver(ctx context.Context, msg *gomail.Msg) error {
 	switch {
 	case s.implicitTLS, s.tls == tlsNone:
 		policy = gomail.NoTLS // no STARTTLS
-	case s.tls == tlsOpportunistic:
+	case s.tls == tlsOpportunistic, s.tls == tlsLocal:
 		policy = gomail.TLSOpportunistic
 	}
 	client, err := gomail.NewClient(s.host,

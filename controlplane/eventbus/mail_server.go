@@ -26,6 +26,9 @@ const (
 	// tlsOpportunistic uses STARTTLS with any certificate if the server offers it (RFC 7435). A verification would add
 	// nothing, because an attacker could remove the offer. It is the default only if there is no password to protect.
 	tlsOpportunistic tlsMode = ""
+	// tlsLocal verifies the certificate if the server offers STARTTLS, and otherwise goes on without TLS. It is the
+	// default with a password for a server on this machine.
+	tlsLocal tlsMode = "local"
 )
 
 // mailServer is the parsed URL of a mail server.
@@ -62,7 +65,10 @@ func parseMailServer(text string) (*mailServer, error) {
 	if err := s.parseOptions(u.RawQuery); err != nil {
 		return nil, err
 	}
-	if s.tls == tlsOpportunistic && (s.login != nil || s.implicitTLS || s.roots != nil) {
+	local := s.host == "localhost" || s.host == "127.0.0.1" || s.host == "::1"
+	if s.tls == tlsOpportunistic && s.login != nil && local && !s.implicitTLS && s.roots == nil {
+		s.tls = tlsLocal
+	} else if s.tls == tlsOpportunistic && (s.login != nil || s.implicitTLS || s.roots != nil) {
 		s.tls = tlsVerify
 	}
 	switch {
@@ -108,5 +114,5 @@ func (s *mailServer) parseOptions(query string) error {
 }
 
 func (s *mailServer) tlsConfig() *tls.Config {
-	return &tls.Config{ServerName: s.host, RootCAs: s.roots, InsecureSkipVerify: s.tls != tlsVerify}
+	return &tls.Config{ServerName: s.host, RootCAs: s.roots, InsecureSkipVerify: s.tls != tlsVerify && s.tls != tlsLocal}
 }

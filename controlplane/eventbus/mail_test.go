@@ -127,6 +127,7 @@ func TestMailArrives(t *testing.T) {
 		"smtps":                   {relay{implicitTLS: true, auth: "CRAM-MD5 PLAIN"}, "smtps://me:pw@HOST?ca=CA", "me:pw", true},
 		"unverified on request":   {relay{startTLS: true, auth: "PLAIN"}, "smtp://me:pw@HOST?tls=unverified", "me:pw", true},
 		"unencrypted on request":  {relay{startTLS: true, auth: "LOGIN"}, "smtp://me:pw@HOST?tls=none", "me:pw", false},
+		"password on localhost":   {relay{auth: "PLAIN"}, "smtp://me:pw@HOST", "me:pw", false},
 		"a user with no password": {relay{auth: "PLAIN"}, "smtp://me@HOST", "", false},
 	} {
 		err := c.relay.send(t, c.url, "", "hello")
@@ -144,7 +145,7 @@ func TestMailFails(t *testing.T) {
 		final     bool
 	}{
 		"password, self-signed":   {relay{startTLS: true, auth: "PLAIN LOGIN"}, "smtp://me:s3cret@HOST", "ca=FILE", false},
-		"password, no TLS":        {relay{auth: "PLAIN LOGIN CRAM-MD5"}, "smtp://me:s3cret@HOST", "tls=none", false},
+		"password, no TLS":        {relay{auth: "PLAIN LOGIN CRAM-MD5"}, "smtp://me:s3cret@HOST?tls=verify", "tls=none", false},
 		"unverified, no TLS":      {relay{auth: "PLAIN"}, "smtp://me:s3cret@HOST?tls=unverified", "STARTTLS", false},
 		"verify, self-signed":     {relay{startTLS: true}, "smtp://HOST?tls=verify", "certificate", false},
 		"smtps, self-signed":      {relay{implicitTLS: true, auth: "PLAIN"}, "smtps://me:s3cret@HOST", "certificate", false},
@@ -163,6 +164,12 @@ func TestMailFails(t *testing.T) {
 		if s := c.relay.session; s.password != "" || s.data != "" {
 			t.Errorf("%s: the relay received %+v", name, s)
 		}
+	}
+}
+
+func TestAPasswordForAnotherMachineNeedsTLS(t *testing.T) {
+	if s, err := parseMailServer("smtp://me:pw@mail.example.org"); err != nil || s.tls != tlsVerify {
+		t.Errorf("got %+v, %v; want tls=verify", s, err)
 	}
 }
 
