@@ -480,6 +480,14 @@ func withoutSecrets(row any) any {
 		shown := *r
 		shown.Assignment = nil
 		return &shown
+	case *model.BackupPlan:
+		shown := *r
+		shown.Key = nil
+		return &shown
+	case *model.LifecyclePolicy:
+		shown := *r
+		shown.Key = nil
+		return &shown
 	case *model.ClientToken:
 		shown := *r
 		shown.Response = nil

@@ -15,25 +15,28 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maintain runs between backups. After each backup and once an hour it saves the state and then deletes what has
-// expired. So a backup expires only when two states know its successor.
+// maintain deletes what has expired, after each backup and once an hour. After a backup it first saves the state again,
+// so that an old backup expires only when two states know its successor.
 func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan) error {
 	var newest model.Backup
 	if all := newestFirst(v); len(all) > 0 {
 		newest = *all[0]
 	}
-	if newest.ID == r.tidied && time.Since(r.tidiedAt) < saveEvery && p.Trouble == "" {
+	var err error
+	if newest.ID != r.tidied {
+		err = r.saveHourly(ctx)
+	} else if time.Since(r.tidiedAt) < time.Hour {
 		return nil
+	} else {
+		err = r.reclaim(ctx, p)
 	}
-	saveErr := r.saveHourly(ctx)
-	if saveErr != nil && !strings.Contains(saveErr.Error(), saysFull) { // deleting may make room
-		return saveErr
+	if err != nil && !strings.Contains(err.Error(), saysFull) { // deleting may make room
+		return err
 	}
-	if err := r.expire(ctx, p); err != nil || saveErr != nil {
-		return errors.Join(saveErr, err)
+	if err = errors.Join(err, r.expire(ctx, p)); err == nil {
+		r.tidied, r.tidiedAt = newest.ID, time.Now()
 	}
-	r.tidied, r.tidiedAt = newest.ID, time.Now()
-	return nil
+	return err
 }
 
 // expired returns the backups that the plan no longer keeps. It keeps

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -43,7 +44,18 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 	if p.Access == model.AccessWaiting {
 		use.FormerOwner = p.FormerOwner
 	}
+	elsewhere := sync.OnceValue(func() bool { // going through all snapshots for every host would hold up the API
+		for x := range store.Snapshots.List(v) {
+			if x.Repository != p.Repository || x.Damage != "" {
+				return true
+			}
+		}
+		return slices.ContainsFunc(newestFirst(v), func(b *model.Backup) bool { return b.Repository != p.Repository })
+	})
 	for _, h := range capable(v, p.Repository) {
+		if !p.Enabled && !p.Restore.Running() && h.Repository != p.Repository {
+			continue
+		}
 		s.mu.Lock()
 		last := s.told[h.ID]
 		s.mu.Unlock()
@@ -51,11 +63,11 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 			continue
 		}
 		used, refused := s.tell(ctx, h, use)
-		if refused == nil {
+		if refused == nil && (h.Repository != p.Repository || elsewhere()) {
 			if err := s.update(ctx, "UseRepository", func(tx *store.Tx) error { return moved(tx, h.ID, use.Id, used) }); err != nil {
 				return err
 			}
-		} else if text(refused) != text(last.err) && ctx.Err() == nil {
+		} else if refused != nil && text(refused) != text(last.err) && ctx.Err() == nil {
 			s.Log.Warn("a host cannot use the repository of the backups", "host_id", h.ID, "place", p.Place, "err", refused)
 		}
 		s.mu.Lock()
@@ -70,6 +82,11 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 
 // tell sends the command. A host may copy its snapshots for hours before it answers, and a backup waits for that.
 func (s *Service) tell(ctx context.Context, h *model.Host, use *agentpb.UseRepository) (*agentpb.RepositoryUsed, error) {
+	if h.Repository == use.Id {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+	}
 	s.mu.Lock()
 	s.telling = h.Repository != use.Id
 	s.mu.Unlock()

@@ -121,9 +121,17 @@ func (s *Service) on(h *model.Host) Caller {
 // hostsTried is how many hosts are asked before an operation counts as failed.
 const hostsTried = 3
 
-// anyHost is a Caller that asks the next host when one fails, and returns the first error.
+// anyHost is a Caller that asks the next host when one fails, and returns the first error. The hosts that use the
+// repository take turns at checks.
 func (s *Service) anyHost(ctx context.Context, c *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
 	hosts, first := capable(s.DB.Stale(), c.Id), error(nil)
+	if using := slices.IndexFunc(append(hosts, &model.Host{}), func(h *model.Host) bool { return h.Repository != c.Id }); c.GetCheck() != nil && using > 1 {
+		s.mu.Lock()
+		s.turn++
+		n := s.turn % using
+		s.mu.Unlock()
+		hosts[0], hosts[n] = hosts[n], hosts[0]
+	}
 	for _, h := range hosts[:min(len(hosts), hostsTried)] {
 		out, err := s.on(h)(ctx, c)
 		if err == nil || ctx.Err() != nil || lasting(err.Error()) {

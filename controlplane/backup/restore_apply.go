@@ -111,14 +111,18 @@ func (p *RestorePlan) takeLaterRows(tx *store.Tx) error {
 
 // noteSnapshots records which snapshots are in this repository, which may be a copy with another id.
 func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
-	was := Plan(tx).Repository
+	was, used := Plan(tx).Repository, map[string]bool{}
+	for _, v := range p.Volumes {
+		used[v.Snapshot] = true
+	}
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		damage, checked := p.damage[s.ID]
 		err := edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) {
 			if s.Repository == was || checked && damage == "" {
 				s.Repository = p.Repository
 			}
-			if checked && s.State == model.SnapshotCompleted && (damage != "" || s.Repository != was || !p.keepsDamage(s)) {
+			// Damage that the original cloud found stands unless the plan has read the snapshot.
+			if s.State == model.SnapshotCompleted && (damage != "" || used[s.ID]) {
 				s.Damage = damage
 			}
 			if s.Busy() && store.Hosts.Get(tx, s.Host) == nil { // of a host that only a later state knows
@@ -135,12 +139,6 @@ func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
 		}
 	}
 	return nil
-}
-
-// keepsDamage reports whether damage that the original cloud found still stands: the plan has only listed the blocks of
-// snapshots that it does not use.
-func (p *RestorePlan) keepsDamage(s *model.Snapshot) bool {
-	return !slices.ContainsFunc(p.Volumes, func(v RestoredVolume) bool { return v.Snapshot == s.ID })
 }
 
 // noteBackups ends the backup that was open when the state was saved, and moves all to this repository.

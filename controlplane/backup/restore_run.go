@@ -1,11 +1,11 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
@@ -14,48 +14,43 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// takeOverAfter is how long a restored cloud waits for a sign of the original, which saves its state every hour.
-const takeOverAfter = saveEvery + 15*time.Minute
-
 // restorer is the leader's part of restores: it places instances and volumes on hosts as these become ready.
 type restorer struct {
 	*Service
 	checked map[string]bool // hosts that have set their old files aside
-	looked  time.Time       // when it last looked for signs of the original cloud
 	said    string          // the last reason for waiting that was logged
 }
 
 func (r *restorer) step(ctx context.Context) error {
 	p := Plan(r.DB.Stale())
 	if p == nil || !p.Restore.Running() {
-		r.setWaiting(nil)
-		return errors.Join(r.placeVolumes(ctx), r.awaitOwnership(ctx, p))
+		return r.placeVolumes(ctx)
 	}
-	if err := r.setAside(ctx, p); err != nil {
-		r.setWaiting([]string{err.Error()})
+	// A host that cannot set its files aside holds up all placement: with shared storage its files are everybody's.
+	err := r.setAside(ctx, p)
+	if r.setWaiting("files", text(err)); err != nil {
 		return err
 	}
 	failpoint.Hit("restore.checked")
 	waiting, err := r.placeInstances(ctx)
-	if err == nil {
+	if r.setWaiting("instances", waiting...); err == nil {
 		err = r.placeVolumes(ctx)
 	}
-	failpoint.Hit("restore.placed")
-	imagesErr := r.fetchImages(ctx, p)
-	if imagesErr != nil {
-		waiting = append(waiting, imagesErr.Error())
-	}
-	r.setWaiting(waiting)
 	if err != nil {
 		return err
 	}
-	return errors.Join(imagesErr, r.report(ctx), r.awaitOwnership(ctx, p))
+	failpoint.Hit("restore.placed")
+	return r.report(ctx)
 }
 
-func (s *Service) setWaiting(reasons []string) {
+// setWaiting records why a step of the restore does not advance.
+func (s *Service) setWaiting(step string, reasons ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.waiting = reasons
+	if s.waiting == nil {
+		s.waiting = map[string][]string{}
+	}
+	s.waiting[step] = slices.DeleteFunc(reasons, func(why string) bool { return why == "" })
 }
 
 // restoring returns the volumes at some steps of their restore.
@@ -147,25 +142,33 @@ func (r *restorer) placeInstances(ctx context.Context) (waiting []string, err er
 	return waiting, nil
 }
 
+// idle reports whether a restored volume is ready for use and no guest is about to load it.
+func idle(r store.Reader, v *model.Volume) bool {
+	if v == nil || v.Restore != model.RestoreLoading && (v.Restore != model.RestoreClearing || len(v.Leftovers) > 0) {
+		return false
+	}
+	i := store.Instances.Get(r, v.Instance)
+	return v.From == "" && v.State != model.VolumeDeleting && (i == nil || lifecycle.State(r, i) == model.StateStopped)
+}
+
 // placeVolumes has hosts fetch the restored volumes that no guest is about to load.
 func (r *restorer) placeVolumes(ctx context.Context) error {
-	ready := func(rd store.Reader, v *model.Volume) bool {
-		if v == nil || v.Host != "" || len(v.Leftovers) > 0 || v.Restore != model.RestoreClearing && v.Restore != model.RestoreLoading {
-			return false
-		}
-		i := store.Instances.Get(rd, v.Instance)
-		return i == nil || !lifecycle.AwaitsHost(rd, i)
-	}
 	view := r.DB.Stale()
 	for _, v := range restoring(view, model.RestoreClearing, model.RestoreLoading) {
-		if !ready(view, v) {
+		if !idle(view, v) {
 			continue
 		}
-		err := r.update(ctx, "RestoreVolumes", func(tx *store.Tx) (err error) {
-			if v := store.Volumes.Get(tx, v.ID); ready(tx, v) && !r.unchecked(tx) {
-				_, err = lifecycle.FetchRestored(tx, v)
+		err := r.update(ctx, "RestoreVolumes", func(tx *store.Tx) error {
+			v := store.Volumes.Get(tx, v.ID)
+			if !idle(tx, v) || r.unchecked(tx) {
+				return nil
 			}
-			return err
+			if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && v.Host != "" {
+				if err := noteFailedStart(tx, i); err != nil {
+					return err
+				}
+			}
+			return lifecycle.FetchRestored(tx, v)
 		})
 		if err != nil {
 			return err
@@ -174,83 +177,40 @@ func (r *restorer) placeVolumes(ctx context.Context) error {
 	return nil
 }
 
-func (r *restorer) fetchImages(ctx context.Context, p *model.BackupPlan) error {
+// noteFailedStart lists an instance as missing that the restore of the cloud could not start.
+func noteFailedStart(tx *store.Tx, i *model.Instance) error {
+	b := lifecycle.Boot(tx, i)
+	if b == nil || b.Cause != model.EndFailed && b.Cause != model.EndCrashed && b.Reason.Code == "" || i.Desired != model.WantRunning {
+		return nil
+	}
+	return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {
+		if line := fmt.Sprintf("%s is stopped: %s", i.ID, model.StateReasonOf(i).Message); p.Restore.Running() && !slices.Contains(p.Restore.Missing, line) {
+			p.Restore.Missing = append(slices.Clone(p.Restore.Missing), line)
+		}
+	})
+}
+
+// fetchImages imports the images of a restored cloud into this server's store.
+func (s *Service) fetchImages(ctx context.Context) (err error) {
+	p := Plan(s.DB.Stale())
+	if p == nil || len(p.Restore.ImagesLeft) == 0 {
+		return nil
+	}
+	defer func() { s.setWaiting("images", text(err)) }()
+	key, err := keyOf(p)
+	if err != nil {
+		return err
+	}
 	for _, digest := range p.Restore.ImagesLeft {
-		key, err := keyOf(p)
-		if err == nil {
-			err = r.FetchImage(ctx, p, key, digest)
+		if failed := s.FetchImage(ctx, p, key, digest); failed != nil {
+			err = cmp.Or(err, fmt.Errorf("the image with the digest %s: %w", digest, failed))
+			continue
 		}
-		if err != nil {
-			return fmt.Errorf("the image with the digest %s: %w", digest, err)
-		}
-		err = r.editPlan(ctx, "RestoreImage", func(p *model.BackupPlan) {
+		err = cmp.Or(err, s.editPlan(ctx, "RestoreImage", func(p *model.BackupPlan) {
 			p.Restore.ImagesLeft = slices.DeleteFunc(slices.Clone(p.Restore.ImagesLeft), func(d string) bool { return d == digest })
-		})
-		if err != nil {
-			return err
-		}
+		}))
 	}
-	return nil
-}
-
-// Progress says how far restores are.
-type Progress struct {
-	// From is the saved state that the cloud was restored from. It is empty if the cloud was never restored.
-	From string `json:"from,omitempty"`
-	// Volumes, Instances and Images are the totals of that restore.
-	Volumes   int `json:"volumes"`
-	Instances int `json:"instances"`
-	Images    int `json:"images"`
-	// VolumesLeft also counts the volumes of smaller restores.
-	VolumesLeft   int      `json:"volumes_left"`
-	InstancesLeft int      `json:"instances_left"`
-	ImagesLeft    int      `json:"images_left"`
-	Waiting       []string `json:"waiting,omitempty"` // why something does not advance
-	Missing       []string `json:"missing,omitempty"` // what does not come back
-	Done          bool     `json:"done"`
-}
-
-// Progress describes the restores that are running, or else the one that the cloud came from.
-func (s *Service) Progress() Progress {
-	v, out := s.DB.Stale(), Progress{}
-	var plan model.BackupPlan
-	if p := Plan(v); p != nil {
-		plan = *p
-	}
-	x := plan.Restore
-	out.From, out.Volumes, out.Instances, out.Images, out.ImagesLeft, out.Missing = x.From, x.Volumes, x.Instances, x.Images, len(x.ImagesLeft), x.Missing
-	for _, volume := range restoring(v, model.RestoreUnchecked, model.RestoreClearing, model.RestoreLoading, model.RestoreFetching) {
-		if why := whyNotLoaded(v, volume); why != "" && !slices.Contains(out.Waiting, why) {
-			out.Waiting = append(out.Waiting, why)
-		}
-		out.VolumesLeft++
-	}
-	if x.Running() {
-		for h := range store.Hosts.List(v) {
-			if err := s.hostTrouble(&plan, h); err != nil && !errors.Is(err, errNotYetThere) {
-				out.Waiting = append(out.Waiting, err.Error())
-			}
-		}
-		out.InstancesLeft = len(awaiting(v))
-	}
-	s.mu.Lock()
-	out.Waiting = append(out.Waiting, s.waiting...)
-	s.mu.Unlock()
-	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft == 0
-	return out
-}
-
-func whyNotLoaded(r store.Reader, v *model.Volume) string {
-	i := store.Instances.Get(r, v.Instance)
-	switch {
-	case v.Fault != "":
-		return describe(v) + ": " + v.Fault
-	case v.Host == "" && len(lifecycle.RestoreHosts(r, v)) == 0:
-		return fmt.Sprintf("no host in %s reaches the backups", v.Zone)
-	case v.Host != "" && v.Restore == model.RestoreLoading && i != nil && i.Effective() == model.WantStopped:
-		return fmt.Sprintf("%s loads when its instance runs again: %s", describe(v), model.StateReasonOf(i).Message)
-	}
-	return ""
+	return err
 }
 
 // report ends a restore that has nothing left to do, and logs why one does not advance.
@@ -273,43 +233,4 @@ func (r *restorer) report(ctx context.Context) error {
 		r.Log.Error("what was backed up is back, and some data is missing", append(counts, "missing", p.Missing)...)
 	}
 	return err
-}
-
-// awaitOwnership takes the repository over once the original cloud has been silent for long enough, and reports an
-// original that still runs.
-func (r *restorer) awaitOwnership(ctx context.Context, p *model.BackupPlan) error {
-	if p == nil || p.Access != model.AccessWaiting || time.Since(r.looked) < time.Minute {
-		return nil
-	}
-	key, err := keyOf(p)
-	if err != nil {
-		return err
-	}
-	found, err := r.main(p).inspect(ctx, &agentpb.RepositoryCall_Inspect{})
-	if err != nil {
-		if time.Since(p.Restore.Begun) < takeOverAfter { // Progress says so
-			return nil
-		}
-		return errors.Join(err, r.editPlan(ctx, "TakeOverBackups", func(p *model.BackupPlan) { p.Trouble = err.Error() }))
-	}
-	r.looked = time.Now()
-	trouble, access := "", p.Access
-	if found.Owner != p.Owner && (found.Owner != p.FormerOwner || originalRuns(p, statesOf(key, found.States))) {
-		trouble = fmt.Sprintf("another cloud still writes to %s, so this one makes no backups; stop that cloud and run `mica backup on %s --take-over`", p.Place, p.Place)
-	} else if time.Since(p.Restore.Begun) > takeOverAfter && p.Enabled {
-		if err := r.main(p).claim(ctx, found.Owner); err != nil {
-			return err
-		}
-		access = model.AccessOwner
-	}
-	return r.update(ctx, "TakeOverBackups", func(tx *store.Tx) error {
-		return edit(tx, store.BackupPlans, p.ID, func(p *model.BackupPlan) {
-			if p.Access != model.AccessWaiting {
-				return
-			}
-			if p.Trouble, p.Access = trouble, access; access == model.AccessOwner {
-				p.Since, p.Due = tx.Now(), tx.Now()
-			}
-		})
-	})
 }

@@ -28,7 +28,8 @@ type runner struct {
 	*Service
 	stuck    time.Time            // since when the open backup has failed to advance
 	blocked  map[string]time.Time // by volume, since when it has waited for its host
-	tidied   string               // the newest backup when the last tidy succeeded
+	claimed  string               // the backup for which the owner of the repository was checked
+	tidied   string               // the newest backup when maintain last succeeded
 	tidiedAt time.Time
 }
 
@@ -90,6 +91,12 @@ func begin(tx *store.Tx) error {
 func (r *runner) advance(ctx context.Context, p *model.BackupPlan, b *model.Backup) error {
 	if b.Repository != p.Repository {
 		return r.update(ctx, "EndBackup", func(tx *store.Tx) error { return fail(tx, b.ID, "the backups moved to another place") })
+	}
+	if r.claimed != b.ID {
+		if err := r.reclaim(ctx, p); err != nil {
+			return err
+		}
+		r.claimed = b.ID
 	}
 	for b != nil && b.State == model.BackupRunning {
 		if busy, err := r.snapshotVolumes(ctx, p, b.ID); busy || err != nil {

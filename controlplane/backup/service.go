@@ -55,9 +55,10 @@ type Service struct {
 	copying sync.Mutex
 
 	mu      sync.Mutex
-	told    map[string]told // by host
-	telling bool            // a host is copying its snapshots to the repository
-	waiting []string        // why the restore does not advance
+	told    map[string]told     // by host
+	telling bool                // a host is copying its snapshots to the repository
+	waiting map[string][]string // by step, why the restore does not advance
+	turn    int                 // spreads checks over the hosts
 }
 
 // Run does everything that time brings, until ctx ends. It runs on the leader.
@@ -66,28 +67,43 @@ func (s *Service) Run(ctx context.Context) {
 	s.told = nil // another leader may have told the hosts something else
 	s.mu.Unlock()
 	var all sync.WaitGroup
-	for name, step := range map[string]func(context.Context) error{
-		"upgrade": s.upgrade, "hosts": s.tellHosts, "backup": (&runner{Service: s}).step, "verification": s.verifyDue,
-		"copy": s.copyDue, "restore": (&restorer{Service: s}).step, "problems": s.announce,
+	for _, l := range []loop{
+		{"upgrade", s.upgrade, 30 * time.Second},
+		{"hosts", s.tellHosts, 30 * time.Second},
+		{"backup", (&runner{Service: s}).step, 30 * time.Second},
+		{"state", s.saveDue, 30 * time.Second},
+		{"verification", s.verifyDue, time.Hour},
+		{"copy", s.copyDue, time.Hour},
+		{"restore", (&restorer{Service: s}).step, 5 * time.Second},
+		{"restore images", s.fetchImages, 5 * time.Second},
+		{"ownership", (&heir{Service: s}).step, time.Minute},
+		{"problems", s.announce, 30 * time.Second},
 	} {
-		all.Go(func() { s.repeat(ctx, name, step) })
+		all.Go(func() { s.repeat(ctx, l) })
 	}
 	all.Wait()
 }
 
+// loop is a step that may block for long, and so has a goroutine.
+type loop struct {
+	name    string
+	step    func(context.Context) error
+	longest time.Duration // pause while it keeps failing
+}
+
 // repeat runs a step every second, and less often while it fails. The same error is logged once.
-func (s *Service) repeat(ctx context.Context, name string, step func(context.Context) error) {
-	const shortest, longest = time.Second, 30 * time.Second
+func (s *Service) repeat(ctx context.Context, l loop) {
+	const shortest = time.Second
 	pause, last := shortest, ""
 	for {
-		switch err := step(ctx); {
+		switch err := l.step(ctx); {
 		case ctx.Err() != nil:
 			return
 		case err == nil:
 			pause, last = shortest, ""
 		default:
-			if pause = min(2*pause, longest); err.Error() != last {
-				s.Log.Warn("backups: a step failed and is tried again", "step", name, "err", err)
+			if pause = min(2*pause, l.longest); err.Error() != last {
+				s.Log.Warn("backups: a step failed and is tried again", "step", l.name, "err", err)
 			}
 			last = err.Error()
 		}

@@ -75,10 +75,12 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 		if !next.Enabled || next.Access != model.AccessOwner || next.Repository != r.id {
 			next.Since = tx.Now()
 		}
-		next.Enabled, next.Access, next.Place, next.Repository, next.Due = true, model.AccessOwner, r.place, r.id, tx.Now()
-		if next.Copy.Repository == r.id {
+		if next.Access != model.AccessOwner && next.Repository != r.id { // the original cloud keeps its repositories
+			next.Copy, next.FormerOwner = model.BackupCopy{}, ""
+		} else if next.Copy.Repository == r.id {
 			next.Copy = model.BackupCopy{}
 		}
+		next.Enabled, next.Access, next.Place, next.Repository, next.Due = true, model.AccessOwner, r.place, r.id, tx.Now()
 		return errors.Join(in.applyTo(&next), store.BackupPlans.Put(tx, &next))
 	})
 	if err == nil {
@@ -190,23 +192,26 @@ func (s *Service) Off(ctx context.Context) error {
 
 // Now makes a backup after the one that may be running, and returns it when it has ended.
 func (s *Service) Now(ctx context.Context, full bool) (*model.Backup, error) {
-	if p := Plan(s.DB.Stale()); p != nil && p.Access == model.AccessWaiting {
-		if err := s.On(ctx, Settings{}); err != nil {
-			return nil, err
-		}
-	}
-	before := map[string]bool{}
+	before, waiting := map[string]bool{}, false
 	err := s.DB.Update(ctx, store.Meta{Action: "BackUpNow", Actor: "operator"}, func(tx *store.Tx) error {
-		if !tx.Knows(schema) {
+		switch p := Plan(tx); {
+		case !tx.Knows(schema):
 			return store.ErrUpgrading
-		} else if active(tx) == nil {
+		case p == nil || !p.Enabled:
 			return apierr.New("InvalidRequest", "Backups are off. `mica backup on PLACE` turns them on.")
+		case p.Access == model.AccessTrial:
+			return apierr.New("InvalidRequest", "This cloud is a trial restore, and does not write to %s. `mica backup on PLACE` gives it another place.", p.Place)
+		default:
+			waiting = p.Access == model.AccessWaiting
 		}
 		for b := range store.Backups.List(tx) {
 			before[b.ID] = true
 		}
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Due, p.Full = tx.Now(), p.Full || full })
 	})
+	if err == nil && waiting {
+		err = s.On(ctx, Settings{})
+	}
 	if err != nil {
 		return nil, err
 	}

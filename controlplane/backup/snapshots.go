@@ -7,7 +7,10 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/micacloud/mica/controlplane/dlm"
 	"github.com/micacloud/mica/controlplane/lifecycle"
@@ -28,26 +31,55 @@ func wanted(r store.Reader, v *model.Volume) bool {
 	return (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && (h == nil || h.Hypervisor != "sim")
 }
 
+// checksAtOnce is how many moments are read back at the same time.
+const checksAtOnce = 4
+
+// attempt is the failed attempt to back up some volumes at one moment.
+type attempt struct {
+	volumes   []string
+	snapshots []*model.Snapshot
+	model.BackupFailure
+}
+
 // snapshotVolumes begins the snapshots that a backup lacks, and reads back those that are finished. It reports whether
 // any volume is still to be dealt with.
 func (r *runner) snapshotVolumes(ctx context.Context, p *model.BackupPlan, id string) (busy bool, err error) {
+	var failed []attempt
 	for _, volumes := range uncovered(r.DB.Stale(), id) {
-		if err := r.beginMoment(ctx, p, id, volumes); err != nil {
+		err := r.beginMoment(ctx, p, id, volumes)
+		if blocked, ok := errors.AsType[blockedError](err); !ok && err != nil {
 			return false, err
+		} else if ok && r.waitedEnough(volumes[0]) {
+			a := attempt{BackupFailure: model.BackupFailure{Tries: maxTries, Reason: blocked.Error()}}
+			for _, v := range volumes {
+				a.volumes = append(a.volumes, v.ID)
+			}
+			failed = append(failed, a)
 		}
 	}
 	moments := map[string][]*model.Snapshot{}
 	for _, s := range snapshotsOf(r.DB.Stale(), id) {
 		moments[cmp.Or(s.Moment, s.ID)] = append(moments[cmp.Or(s.Moment, s.ID)], s)
 	}
+	var mu sync.Mutex
+	var checks errgroup.Group
+	checks.SetLimit(checksAtOnce)
 	for _, moment := range moments {
-		pending, err := r.settleMoment(ctx, p, id, moment)
-		if err != nil {
-			return false, err
-		}
-		busy = busy || pending
+		checks.Go(func() error {
+			pending, failure, err := r.settleMoment(ctx, p, moment)
+			mu.Lock()
+			defer mu.Unlock()
+			if busy = busy || pending; failure != nil {
+				failed = append(failed, attempt{snapshots: moment, BackupFailure: *failure})
+			}
+			return err
+		})
 	}
-	return busy || len(uncovered(r.DB.Stale(), id)) > 0, nil
+	err = checks.Wait()
+	for some := range slices.Chunk(failed, 500) { // each update writes all failures of the backup
+		err = errors.Join(err, r.update(ctx, "BackUpVolumes", func(tx *store.Tx) error { return dropAttempts(tx, id, some) }))
+	}
+	return busy || len(uncovered(r.DB.Stale(), id)) > 0, err
 }
 
 // uncovered returns the volumes that a backup still has to attempt, those of one instance together.
@@ -71,9 +103,9 @@ func uncovered(r store.Reader, id string) map[string][]*model.Volume {
 // blockedError says why a snapshot cannot begin now.
 type blockedError struct{ error }
 
-// beginMoment begins snapshots of volumes at one moment. If their host is not ready it waits, and finally gives them up.
+// beginMoment begins snapshots of volumes at one moment. If their host is not ready, the error is a blockedError.
 func (r *runner) beginMoment(ctx context.Context, p *model.BackupPlan, id string, volumes []*model.Volume) error {
-	err := r.update(ctx, "BackUpVolumes", func(tx *store.Tx) error {
+	return r.update(ctx, "BackUpVolumes", func(tx *store.Tx) error {
 		b, moment := store.Backups.Get(tx, id), ""
 		if len(volumes) > 1 {
 			moment = ids.New(ids.Snapshot)
@@ -95,20 +127,6 @@ func (r *runner) beginMoment(ctx context.Context, p *model.BackupPlan, id string
 		}
 		return nil
 	})
-	blocked, ok := errors.AsType[blockedError](err)
-	if !ok {
-		return err
-	}
-	if !r.waitedEnough(volumes[0].ID, volumes[0].Host) {
-		return nil
-	}
-	return r.update(ctx, "BackUpVolumes", func(tx *store.Tx) error {
-		var names []string
-		for _, v := range volumes {
-			names = append(names, v.ID)
-		}
-		return noteFailure(tx, id, names, model.BackupFailure{Tries: maxTries, Reason: blocked.Error()})
-	})
 }
 
 func beginSnapshot(tx *store.Tx, b *model.Backup, v *model.Volume, moment string) (*model.Snapshot, error) {
@@ -126,33 +144,30 @@ func beginSnapshot(tx *store.Tx, b *model.Backup, v *model.Volume, moment string
 
 // waitedEnough notes that a volume waits for its host, and reports whether the backup should go on without it. It never
 // does while a host copies its snapshots to the repository.
-func (r *runner) waitedEnough(volume, host string) bool {
-	if h := store.Hosts.Get(r.DB.Stale(), host); h != nil && !h.Up {
+func (r *runner) waitedEnough(v *model.Volume) bool {
+	if h := store.Hosts.Get(r.DB.Stale(), v.Host); h != nil && !h.Up {
 		return time.Since(h.UpChanged) > patience
 	}
 	if r.blocked == nil {
 		r.blocked = map[string]time.Time{}
 	}
-	if r.blocked[volume].IsZero() {
-		r.blocked[volume] = time.Now()
+	if r.blocked[v.ID].IsZero() {
+		r.blocked[v.ID] = time.Now()
 	}
-	return time.Since(r.blocked[volume]) > patience && !r.hostCopies()
+	return time.Since(r.blocked[v.ID]) > patience && !r.hostCopies()
 }
 
-// settleMoment reads back the snapshots of one moment once all are made. If one of them fails, all are given up.
-func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, id string, moment []*model.Snapshot) (pending bool, err error) {
-	giveUp := func(f model.BackupFailure) (bool, error) {
-		return false, r.update(ctx, "BackUpVolumes", func(tx *store.Tx) error { return dropMoment(tx, id, moment, f) })
-	}
+// settleMoment reads back the snapshots of one moment once all are made. If one of them fails, all have failed.
+func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, moment []*model.Snapshot) (pending bool, failure *model.BackupFailure, err error) {
 	for _, s := range moment {
 		h := store.Hosts.Get(r.DB.Stale(), s.Host)
 		switch {
 		case s.State == model.SnapshotError && lasting(s.Message):
-			return giveUp(model.BackupFailure{Tries: maxTries, Reason: s.Message})
+			return false, &model.BackupFailure{Tries: maxTries, Reason: s.Message}, nil
 		case s.State == model.SnapshotError:
-			return giveUp(model.BackupFailure{Tries: 1, Reason: s.Message})
-		case s.State == model.SnapshotPending && h != nil && !h.Up && r.waitedEnough(s.Volume, s.Host):
-			return giveUp(model.BackupFailure{Tries: maxTries, Reason: "host " + h.Name + " is down"})
+			return false, &model.BackupFailure{Tries: 1, Reason: s.Message}, nil
+		case s.State == model.SnapshotPending && h != nil && !h.Up && time.Since(h.UpChanged) > patience:
+			return false, &model.BackupFailure{Tries: maxTries, Reason: "host " + h.Name + " is down"}, nil
 		}
 		pending = pending || s.State == model.SnapshotPending
 	}
@@ -163,47 +178,48 @@ func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, id strin
 		found, err := r.checkSnapshot(ctx, p, s, time.Time{})
 		switch {
 		case errors.Is(err, errNoKey):
-			return giveUp(model.BackupFailure{Tries: maxTries, Reason: err.Error()})
+			return false, &model.BackupFailure{Tries: maxTries, Reason: err.Error()}, nil
 		case err != nil:
-			return false, err
+			return false, nil, err
 		case found.damage != "":
-			return giveUp(model.BackupFailure{Tries: 1, Reason: found.damage, Full: true})
+			return false, &model.BackupFailure{Tries: 1, Reason: found.damage, Full: true}, nil
 		}
 	}
-	return pending, nil
+	return pending, nil, nil
 }
 
-// dropMoment takes the snapshots of a failed attempt out of a backup. Those in the state error stay visible until the
-// next backup has begun; their host has freed their blocks.
-func dropMoment(tx *store.Tx, id string, moment []*model.Snapshot, f model.BackupFailure) error {
-	var volumes []string
-	for _, s := range moment {
-		if s = store.Snapshots.Get(tx, s.ID); s == nil || s.Backup != id {
-			continue
+// dropAttempts takes the snapshots of failed attempts out of a backup, and counts the attempts. Snapshots in the state
+// error stay visible until the next backup has ended; their host has freed their blocks.
+func dropAttempts(tx *store.Tx, id string, attempts []attempt) error {
+	b := store.Backups.Get(tx, id)
+	if b == nil || b.State != model.BackupRunning {
+		return nil
+	}
+	next := *b
+	next.Failures = map[string]model.BackupFailure{}
+	maps.Copy(next.Failures, b.Failures)
+	for _, a := range attempts {
+		for _, s := range a.snapshots {
+			if s = store.Snapshots.Get(tx, s.ID); s == nil || s.Backup != id {
+				continue
+			}
+			a.volumes = append(a.volumes, s.Volume)
+			var err error
+			if s.State == model.SnapshotError {
+				err = edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) { s.Backup = "" })
+			} else {
+				err = release(tx, s)
+			}
+			if err != nil {
+				return err
+			}
 		}
-		volumes = append(volumes, s.Volume)
-		var err error
-		if s.State == model.SnapshotError {
-			err = edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) { s.Backup = "" })
-		} else {
-			err = release(tx, s)
-		}
-		if err != nil {
-			return err
+		for _, v := range a.volumes {
+			before := next.Failures[v]
+			next.Failures[v] = model.BackupFailure{Tries: before.Tries + a.Tries, Reason: a.Reason, Full: a.Full || before.Full}
 		}
 	}
-	return noteFailure(tx, id, volumes, f)
-}
-
-func noteFailure(tx *store.Tx, id string, volumes []string, f model.BackupFailure) error {
-	return edit(tx, store.Backups, id, func(b *model.Backup) {
-		all := map[string]model.BackupFailure{}
-		maps.Copy(all, b.Failures)
-		for _, v := range volumes {
-			all[v] = model.BackupFailure{Tries: all[v].Tries + f.Tries, Reason: f.Reason, Full: f.Full || all[v].Full}
-		}
-		b.Failures = all
-	})
+	return store.Backups.Put(tx, &next)
 }
 
 // isBackupSnapshot reports whether a backup made the snapshot, in this or an earlier release.

@@ -51,6 +51,14 @@ func (s *Service) save(ctx context.Context, p *model.BackupPlan, name string) er
 	return err
 }
 
+// saveDue saves the state every hour, also during a long backup, and again after a failure.
+func (s *Service) saveDue(ctx context.Context) error {
+	if p := active(s.DB.Stale()); p == nil || p.Trouble == "" && (time.Since(p.Saved) < saveEvery || time.Since(p.Since) < time.Minute) {
+		return nil
+	}
+	return s.saveHourly(ctx)
+}
+
 // saveHourly saves a state that belongs to no backup, and records the outcome in the plan.
 func (s *Service) saveHourly(ctx context.Context) error {
 	s.saving.Lock()

@@ -86,7 +86,7 @@ func (s *Service) checkSnapshot(ctx context.Context, p *model.BackupPlan, x *mod
 // noteDamage marks a snapshot and its backup. The other snapshots of its line may share the damaged block, so their
 // backups are verified next.
 func noteDamage(tx *store.Tx, x *model.Snapshot, damage string) error {
-	if store.Snapshots.Get(tx, x.ID).Damage == damage {
+	if store.Snapshots.Get(tx, x.ID).Damage != "" {
 		return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", x.Volume, damage))
 	}
 	for _, o := range slices.Collect(store.Snapshots.By(tx, "line", x.Line)) {

@@ -215,7 +215,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	}
 	lost := freeVolume(&next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
-	lost.Fault = "its host was lost with what was written to it"
+	lost.Fault, lost.Restore = "its host was lost with what was written to it", ""
 	return store.Volumes.Put(tx, lost)
 }
 

@@ -145,12 +145,16 @@ func PlaceRestored(tx *store.Tx, i *model.Instance, policy schedule.Policy) (why
 	return "", startRevived(tx, i, old, place.Assignments[0])
 }
 
-// FetchRestored has a host fetch a restored volume that no guest is about to use. It prefers the host of the instance's
-// other volumes, and then the host with the most free space. It reports false if no host can.
-func FetchRestored(tx *store.Tx, v *model.Volume) (bool, error) {
+// FetchRestored has a host fetch a restored volume that no guest is about to use. For a volume without a host it prefers
+// the host of the instance's other volumes, and then the host with the most free space. It does nothing if no host can.
+func FetchRestored(tx *store.Tx, v *model.Volume) error {
+	next := *v
+	if next.Restore = model.RestoreFetching; v.Host != "" {
+		return store.Volumes.Put(tx, &next)
+	}
 	hosts := slices.DeleteFunc(RestoreHosts(tx, v), func(h *model.Host) bool { return h.Cordoned })
 	if len(hosts) == 0 {
-		return false, nil
+		return nil
 	}
 	room := func(h *model.Host) int {
 		mib := h.FreeMiB
@@ -161,14 +165,13 @@ func FetchRestored(tx *store.Tx, v *model.Volume) (bool, error) {
 		}
 		return mib
 	}
-	next := *v
-	next.Restore, next.Host = model.RestoreFetching, slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
+	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
 	for _, other := range volumesOf(tx, v.Instance) {
 		if v.Instance != "" && slices.ContainsFunc(hosts, func(h *model.Host) bool { return h.ID == other.Host }) {
 			next.Host = other.Host
 		}
 	}
-	return true, store.Volumes.Put(tx, &next)
+	return store.Volumes.Put(tx, &next)
 }
 
 // Revert replaces the content of a volume that no guest uses with one of its snapshots.

@@ -211,7 +211,7 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 		return 0, err
 	}
 	err = l.serve(ctx, want)
-	if err == nil && want.To != "" {
+	if err == nil && (want.To != "" || want.Fetch) {
 		err = l.complete(ctx, want)
 	} else if err == nil {
 		err = l.pull(ctx, want)

@@ -76,11 +76,25 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	return s.unusable(want, err)
 }
 
+// completes reports whether the rest of a restored volume is being fetched, because its guest ended while it loaded.
+// No guest can have the volume meanwhile.
+func (a *Agent) completes(want *agentpb.Volume) bool {
+	if !want.Fetch {
+		return false
+	}
+	have, err := a.cfg.Images.Volume(want.Id)
+	return err == nil && have.Source != ""
+}
+
 // restoresAtOnce is how many volumes without a guest a host fetches at the same time.
 const restoresAtOnce = 2
 
 // fetchRestored fetches all of a restored volume that has no guest, and reports how that goes.
 func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
+	if a.completes(want) {
+		a.loading.loop.Hint(want.Id)
+		return 0, nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, time.Millisecond) // the fetch itself goes on
 	defer cancel()
 	a.fetches.wait(ctx, "restore "+want.Id, func(ctx context.Context, _ string) error {

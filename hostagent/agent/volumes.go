@@ -100,7 +100,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 			return none, err
 		}
 	}
-	if v.a.snapshots.reads(volume) {
+	if v.a.snapshots.reads(volume) || v.a.completes(want) {
 		return none, boot.ErrNotYet
 	}
 	disk, err := v.disk(ctx, want)

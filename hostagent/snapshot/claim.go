@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/atomicfile"
@@ -69,10 +70,7 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 		known = string(b)
 	}
 	if known != "" && known != to.ID {
-		from, err := p.Repository(ctx)
-		if err == nil {
-			err = from.Reach(ctx)
-		}
+		from, err := p.answering(ctx)
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -80,7 +78,7 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 			next.Copied, next.Left[known] = nil, err.Error()
 		case !u.ReadOnly:
 			if err := from.CopyTo(ctx, to); err != nil {
-				return nil, err
+				return nil, fmt.Errorf("%w; if %s is failing, unmount it to leave its snapshots behind", err, from)
 			}
 			defer hold()()
 			if err := from.CopyTo(ctx, to); err != nil {
@@ -94,6 +92,30 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 		return nil, err
 	}
 	return &agentpb.RepositoryUsed{Copied: next.Copied, Left: next.Left}, nil
+}
+
+// answerLimit is how long a repository that is being left has to answer.
+const answerLimit = 30 * time.Second
+
+// answering returns the present repository if it answers in time. A call to a dead NFS server never returns.
+func (p *Place) answering(ctx context.Context) (*repository.Repository, error) {
+	ctx, cancel := context.WithTimeout(ctx, answerLimit)
+	defer cancel()
+	var r *repository.Repository
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		if r, err = p.Repository(ctx); err == nil {
+			err = r.Reach(ctx)
+		}
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return r, err
+	case <-ctx.Done():
+		return nil, fmt.Errorf("it did not answer within %v", answerLimit)
+	}
 }
 
 // settle makes a claim last. The claim file alone decides, so that a crash leaves either the old or the new repository.

@@ -1,0 +1,157 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/envelope"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// inspect checks a snapshot once, and returns what is wrong with it.
+func (x *planner) inspect(ctx context.Context, s *model.Snapshot, quick bool) (damage string, err error) {
+	if damage, done := x.damage[s.ID]; done {
+		return damage, nil
+	}
+	in := &agentpb.RepositoryCall_Check{Folder: s.ID, Key: s.Key, Quick: quick}
+	if s.KMSKey != "" {
+		in.Key, _ = envelope.DataKeyToRemove(x.v, x.saved.Keys, s.Key) // without the key only the manifest is looked for
+	}
+	out, err := x.r.check(ctx, in)
+	if err != nil {
+		return "", err
+	}
+	if x.later != nil && out.Damage == "" {
+		if now := store.Snapshots.Get(x.later, s.ID); now != nil && now.State == model.SnapshotDeleted {
+			out.Damage = "it has expired"
+		}
+	}
+	x.damage[s.ID] = out.Damage
+	return out.Damage, nil
+}
+
+// hasContent reports whether a volume may hold something that is not in the snapshot or image that it began as.
+func hasContent(r store.Reader, v *model.Volume) bool {
+	if i := store.Instances.Get(r, v.Instance); i != nil && i.Effective() == model.WantTerminated && v.DeleteOnTermination {
+		return false
+	}
+	return (v.Host != "" || v.Restore != "") && v.State != model.VolumeDeleting && v.State != model.VolumeError
+}
+
+// chooseSnapshots finds a snapshot for every volume. The volumes of an instance come from one moment if possible.
+func (x *planner) chooseSnapshots(ctx context.Context) error {
+	groups := map[string][]*model.Volume{}
+	for v := range store.Volumes.List(x.v) {
+		if hasContent(x.v, v) {
+			groups[cmp.Or(v.Instance, v.ID)] = append(groups[cmp.Or(v.Instance, v.ID)], v)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		chosen, err := x.chooseMoment(ctx, name, groups[name])
+		if err != nil {
+			return err
+		}
+		for _, v := range groups[name] {
+			if s := chosen[v.ID]; s != nil {
+				x.Volumes = append(x.Volumes, RestoredVolume{v.ID, v.Instance, v.Zone, s.ID, max(v.SizeGiB, s.SizeGiB), s.Created})
+			} else {
+				x.lose(v)
+			}
+		}
+	}
+	return nil
+}
+
+// moments returns the sets of snapshots that were taken together of some volumes. Sets that cover more volumes come
+// first, then those of the chosen backup if the operator chose one, then newer ones.
+func (x *planner) moments(volumes []*model.Volume) [][]*model.Snapshot {
+	sets := map[string][]*model.Snapshot{}
+	for _, v := range volumes {
+		for s := range store.Snapshots.By(x.v, "volume", v.ID) {
+			if s.State != model.SnapshotCompleted {
+				continue
+			}
+			name := cmp.Or(s.Backup, s.Moment, s.ID)
+			if s.Backup == "" && isBackupSnapshot(s) { // an earlier release took them one by one
+				name = s.Created.Round(10 * time.Minute).String()
+				if slices.ContainsFunc(sets[name], func(o *model.Snapshot) bool { return o.Volume == s.Volume }) {
+					name = s.ID
+				}
+			}
+			sets[name] = append(sets[name], s)
+		}
+	}
+	chosen := func(set []*model.Snapshot) int {
+		if (x.From != "" || !x.At.IsZero()) && x.State.Backup != "" && set[0].Backup == x.State.Backup {
+			return 1
+		}
+		return 0
+	}
+	return slices.SortedFunc(maps.Values(sets), func(a, b []*model.Snapshot) int {
+		return cmp.Or(cmp.Compare(chosen(b), chosen(a)), cmp.Compare(len(b), len(a)), b[0].Created.Compare(a[0].Created), cmp.Compare(a[0].ID, b[0].ID))
+	})
+}
+
+// chooseMoment takes the best set that is undamaged as a whole. Volumes that it does not cover get their newest good
+// snapshot.
+func (x *planner) chooseMoment(ctx context.Context, name string, volumes []*model.Volume) (map[string]*model.Snapshot, error) {
+	chosen, sets := map[string]*model.Snapshot{}, x.moments(volumes)
+	usable := func(set ...*model.Snapshot) (bool, error) {
+		for _, s := range set {
+			_, known := x.damage[s.ID]
+			damage, err := x.inspect(ctx, s, x.Quick && s.Damage == "")
+			if damage != "" && !known {
+				x.Warnings = append(x.Warnings, fmt.Sprintf("%s of %s from %s is not used: %s", s.ID, s.Volume, stamp(s.Created), damage))
+			}
+			if err != nil || damage != "" {
+				return false, err
+			}
+		}
+		return true, nil
+	}
+	for _, set := range sets {
+		ok, err := usable(set...)
+		if err != nil {
+			return nil, err
+		} else if ok {
+			for _, s := range set {
+				chosen[s.Volume] = s
+			}
+			break
+		}
+	}
+	together := len(chosen)
+	for _, s := range slices.Backward(sortedByAge(slices.Concat(sets...))) {
+		if chosen[s.Volume] != nil {
+			continue
+		}
+		if ok, err := usable(s); err != nil {
+			return nil, err
+		} else if ok {
+			chosen[s.Volume] = s
+		}
+	}
+	if len(chosen) > max(together, 1) {
+		x.Warnings = append(x.Warnings, fmt.Sprintf("the volumes of %s come back from different moments", name))
+	}
+	return chosen, nil
+}
+
+// lose lists a volume that does not come back.
+func (x *planner) lose(v *model.Volume) {
+	why, list := "no backup has it", &x.Unsaved
+	for s := range store.Snapshots.By(x.v, "volume", v.ID) {
+		if damage := x.damage[s.ID]; damage != "" && isBackupSnapshot(s) {
+			why, list = damage, &x.Lost
+		}
+	}
+	if x.reason[v.ID] = why; !v.Bin.Holds() {
+		*list = append(*list, fmt.Sprintf("%s: %s", describe(v), why))
+	}
+}

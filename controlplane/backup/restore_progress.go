@@ -1,0 +1,68 @@
+package backup
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/store"
+)
+
+// Progress says how far restores are.
+type Progress struct {
+	// From is the saved state that the cloud was restored from. It is empty if the cloud was never restored.
+	From string `json:"from,omitempty"`
+	// Volumes, Instances and Images are the totals of that restore.
+	Volumes   int `json:"volumes"`
+	Instances int `json:"instances"`
+	Images    int `json:"images"`
+	// VolumesLeft also counts the volumes of smaller restores.
+	VolumesLeft   int      `json:"volumes_left"`
+	InstancesLeft int      `json:"instances_left"`
+	ImagesLeft    int      `json:"images_left"`
+	Waiting       []string `json:"waiting,omitempty"` // why something does not advance
+	Missing       []string `json:"missing,omitempty"` // what does not come back
+	Done          bool     `json:"done"`
+}
+
+// Progress describes the restores that are running, or else the one that the cloud came from.
+func (s *Service) Progress() Progress {
+	v, out := s.DB.Stale(), Progress{}
+	var plan model.BackupPlan
+	if p := Plan(v); p != nil {
+		plan = *p
+	}
+	x := plan.Restore
+	out.From, out.Volumes, out.Instances, out.Images, out.ImagesLeft, out.Missing = x.From, x.Volumes, x.Instances, x.Images, len(x.ImagesLeft), x.Missing
+	for _, volume := range restoring(v, model.RestoreUnchecked, model.RestoreClearing, model.RestoreLoading, model.RestoreFetching) {
+		if why := whyNotLoaded(v, volume); why != "" && !slices.Contains(out.Waiting, why) {
+			out.Waiting = append(out.Waiting, why)
+		}
+		out.VolumesLeft++
+	}
+	if x.Running() {
+		for h := range store.Hosts.List(v) {
+			if err := s.hostTrouble(&plan, h); err != nil && !errors.Is(err, errNotYetThere) {
+				out.Waiting = append(out.Waiting, err.Error())
+			}
+		}
+		out.InstancesLeft = len(awaiting(v))
+	}
+	s.mu.Lock()
+	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"])
+	s.mu.Unlock()
+	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft == 0
+	return out
+}
+
+func whyNotLoaded(r store.Reader, v *model.Volume) string {
+	switch {
+	case v.Fault != "":
+		return describe(v) + ": " + v.Fault
+	case v.Host == "" && len(lifecycle.RestoreHosts(r, v)) == 0:
+		return fmt.Sprintf("no host in %s reaches the backups", v.Zone)
+	}
+	return ""
+}
