@@ -10,6 +10,6 @@ type Loader interface {
 
 	// Load has all of a disk brought to its file in the background. It is called again and again, and says how far that is,
 	// and whether the disk needs its server no more: what it has is then with the host's kernel, to be made durable. While
-	// another job has the disk, such as a backup, nothing is brought.
+	// another job has the disk, such as a backup, nothing is brought. A guest loads one disk at a time.
 	Load(ctx context.Context, instance string, epoch int64, serial string) (percent int, whole bool, err error)
 }

@@ -48,6 +48,11 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if err := d.clearForBackup(ctx, socket, b); err != nil {
 		return "", nil, err
 	}
+	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	if err != nil {
+		return "", nil, err
+	}
+	defer allow()
 	d.forgetMoment(ctx, dom, b.Name) // of one that ended, and whose maker did too before it noted that
 	for i, x := range b.Disks {
 		if disks[x.Path] == "" {
@@ -219,11 +224,6 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	}
 	return d.withSecrets(ctx, secrets, func() error {
 		return d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
-			for _, x := range b.Disks {
-				if err := release(l, dom, disks[x.Path]); err != nil {
-					return err
-				}
-			}
 			return l.DomainBackupBegin(dom, what, moment, 0)
 		})
 	})
@@ -250,7 +250,7 @@ func (d *Driver) knowMoment(ctx context.Context, dom golibvirt.Domain, b hypervi
 	return err == nil
 }
 
-// forgetMoment deletes a checkpoint with its bitmap, or by itself where that is gone.
+// forgetMoment deletes a checkpoint with its bitmap, or by itself where that is gone. The caller has called stopPulls.
 func (d *Driver) forgetMoment(ctx context.Context, dom golibvirt.Domain, name string) {
 	if name == "" {
 		return
@@ -290,6 +290,11 @@ func (d *Driver) EndBackup(ctx context.Context, instance string, epoch int64, na
 			}
 		}
 	}
+	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	if err != nil {
+		return "", fail(err)
+	}
+	defer allow()
 	if !use {
 		d.forgetMoment(ctx, dom, name)
 		return "", nil

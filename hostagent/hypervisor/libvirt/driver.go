@@ -78,6 +78,7 @@ type Driver struct {
 	groups    groups
 	measuring measuring
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
+	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
 
 	mu      sync.Mutex
 	subs    map[chan hypervisor.Event]struct{}
@@ -336,7 +337,8 @@ func (d *Driver) Describe(ctx context.Context, instance string) (hypervisor.Desc
 		virsh + "dumpxml " + dom.Name,
 		virsh + "domblklist --details " + dom.Name,
 		virsh + "domiflist " + dom.Name,
-		virsh + "domstats " + dom.Name,
+		virsh + "domstats --state --cpu-total --balloon --vcpu --interface " + dom.Name, // --block can crash QEMU: see pull.go
+		virsh + "domblkstat " + dom.Name,
 		virsh + "event --all --loop --domain " + dom.Name,
 		"tail /var/log/libvirt/qemu/" + dom.Name + ".log",
 	}}, nil

@@ -66,10 +66,7 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 		}
 		return 100, true, nil
 	}
-	err = d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
-		return l.DomainBlockPull(dom, disk.Target.Dev, 0, 0)
-	})
-	if err != nil && !hasJob(err) {
+	if err := d.startPull(ctx, instance, dom, disk.Target.Dev); err != nil && !hasJob(err) {
 		return fail(noGuest(err))
 	}
 	return 0, false, nil
@@ -77,12 +74,6 @@ func (d *Driver) Load(ctx context.Context, instance string, epoch int64, serial 
 
 // hasJob knows libvirt's answer when a backup has the disk.
 func hasJob(err error) bool { return strings.Contains(err.Error(), "already in active block job") }
-
-// served reports whether a part of a disk is still read from a server.
-func served(disk libvirtxml.DomainDisk) bool {
-	b := disk.BackingStore
-	return b != nil && b.Source != nil && b.Source.Network != nil
-}
 
 // flush has QEMU write down what it knows of where a disk's data is. Without that a power cut would lose what was brought over,
 // and libvirt has no call for it.
@@ -112,13 +103,4 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 		return fmt.Errorf("QEMU does not flush the disk: %s", said)
 	}
 	return nil
-}
-
-// release ends the loading of a disk that something else is to be done with. Load begins it again; what was brought over stays.
-func release(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
-	found, kind, _, _, _, err := l.DomainGetBlockJobInfo(dom, dev, 0)
-	if err != nil || found == 0 || golibvirt.DomainBlockJobType(kind) != golibvirt.DomainBlockJobTypePull {
-		return err
-	}
-	return l.DomainBlockJobAbort(dom, dev, 0)
 }

@@ -18,8 +18,13 @@ import (
 	"github.com/micacloud/mica/internal/testkit"
 )
 
-// lines is a disk of 64 MiB where each MiB begins with a line of its own. What is behind its half comes slowly, until gate is closed.
-type lines struct{ gate chan struct{} }
+// lines is a disk of 64 MiB where each MiB begins with a line of its own. Until gate is closed, each read from the offset slowFrom on
+// takes as long as delay. It does not wait for ever, because QEMU cannot cancel a pull during a read.
+type lines struct {
+	gate     chan struct{}
+	slowFrom int64
+	delay    time.Duration
+}
 
 const linesSize = 64 << 20
 
@@ -32,10 +37,10 @@ func (lines) Extents(off, length int64) ([]repository.Extent, error) {
 }
 
 func (l lines) ReadAt(p []byte, off int64) (int, error) {
-	if off >= linesSize/2 {
+	if off >= l.slowFrom {
 		select {
 		case <-l.gate:
-		case <-time.After(time.Second): // not for ever: QEMU begins no backup while it reads
+		case <-time.After(l.delay):
 		}
 	}
 	clear(p)
@@ -96,7 +101,7 @@ func TestLoad(t *testing.T) {
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", "-u", "-F", "raw", "-b", "nbd+unix:///x?socket="+path, disk.Path, "1G")
 	disk.Backing = &hypervisor.Disk{Format: "raw", Socket: path, Serial: "x"}
 	spec.Disks = append(spec.Disks, disk)
-	content := lines{make(chan struct{})}
+	content := lines{gate: make(chan struct{}), slowFrom: linesSize / 2, delay: time.Second}
 	end := serveLines(t, path, content)
 	if err := errors.Join(r.Start(t.Context(), spec), r.Signal(t.Context(), r.instance, 1, hypervisor.Resume)); err != nil {
 		t.Fatal(err)

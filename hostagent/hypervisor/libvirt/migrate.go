@@ -86,6 +86,11 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	case g.State != hypervisor.Running:
 		return nil, fail(hypervisor.ErrState)
 	}
+	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	if err != nil {
+		return nil, fail(err)
+	}
+	defer allow()
 	s, err := d.own(ctx)
 	if err != nil {
 		return nil, fail(err)

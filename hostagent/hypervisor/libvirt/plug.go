@@ -37,14 +37,14 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	if call == nil {
 		return nil
 	}
-	if at := slices.IndexFunc(have.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == dev.Key() }); at >= 0 && served(have.Disks[at]) {
-		change := call
-		call = func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-			if err := release(l, dom, have.Disks[at].Target.Dev); err != nil {
-				return err
-			}
-			return change(l, dom)
+	// A disk cannot be removed during its own pull, and its size cannot be read during any pull.
+	at := slices.IndexFunc(have.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == dev.Key() })
+	if at >= 0 && (want == hypervisor.Up || served(have.Disks[at])) {
+		allow, err := d.stopPulls(ctx, instance, dom, d.opt.GuestLimit)
+		if err != nil {
+			return fail(err)
 		}
+		defer allow()
 	}
 	var secrets []secret
 	if disk, is := dev.(hypervisor.Disk); is {

@@ -32,7 +32,7 @@ func (d *Driver) Save(ctx context.Context, instance string, epoch int64, to io.W
 }
 
 func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.Writer) error {
-	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	dom, _, err := d.devicesNow(ctx, instance, epoch)
 	if err != nil {
 		return err
 	}
@@ -53,9 +53,14 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	if err := os.Chmod(socket, 0o666); err != nil { // the folder is closed to all but QEMU
 		return err
 	}
+	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	if err != nil {
+		return err
+	}
+	defer allow()
 	var definition string
 	err = d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) (err error) {
-		if err := quiesce(l, dom, have.Disks); err != nil {
+		if err := quiesce(l, dom); err != nil {
 			return err
 		}
 		if definition, err = l.DomainGetXMLDesc(dom, golibvirt.DomainXMLMigratable); err != nil {
@@ -81,19 +86,14 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	return errors.Join(err, d.migrated(ctx, instance, dom)) // after an error too: until then QEMU cannot be resumed
 }
 
-// quiesce pauses a guest and ends what else writes to its disks.
-func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxml.DomainDisk) error {
+// quiesce pauses a guest so that QEMU can save it.
+func quiesce(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
 	var state struct{ Status string }
 	if err := (qmp{l, dom}).do("query-status", map[string]any{}, &state); err != nil {
 		return err
 	}
 	if state.Status == "postmigrate" { // a process that saved it has died; QEMU sends a guest again only after it has run
 		if err := l.DomainResume(dom); err != nil {
-			return err
-		}
-	}
-	for _, disk := range disks {
-		if err := release(l, dom, disk.Target.Dev); err != nil {
 			return err
 		}
 	}

@@ -90,27 +90,65 @@ func (d *Driver) CPUTime(ctx context.Context, instance string) (time.Duration, e
 }
 
 // Usage implements hypervisor.Meter.
-func (d *Driver) Usage(ctx context.Context, instance string) (out hypervisor.Usage, err error) {
-	var (
-		records []golibvirt.DomainStatsRecord
-		def     libvirtxml.Domain
-	)
-	err = d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-		text, err := l.DomainGetXMLDesc(dom, 0)
-		if err == nil {
-			const what = golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU | golibvirt.DomainStatsBlock
-			records, err = l.ConnectGetAllDomainStats([]golibvirt.Domain{dom}, uint32(what), uint32(golibvirt.ConnectGetAllDomainsStatsNowait))
-		}
-		if err != nil {
-			return err
-		}
-		return def.Unmarshal(text)
+func (d *Driver) Usage(ctx context.Context, instance string) (hypervisor.Usage, error) {
+	var out hypervisor.Usage
+	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) (err error) {
+		lock := d.pullLock(instance)
+		lock.RLock()
+		defer lock.RUnlock()
+		out, err = readUsage(l, dom)
+		return err
 	})
-	if err != nil || len(records) == 0 || def.Devices == nil {
+	if err != nil {
+		return hypervisor.Usage{}, err
+	}
+	return out, nil
+}
+
+// readUsage reads a guest's counters. The caller holds the guest's pullLock for reading.
+func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage, err error) {
+	text, err := l.DomainGetXMLDesc(dom, 0)
+	if err != nil {
 		return out, err
 	}
+	def := libvirtxml.Domain{Devices: &libvirtxml.DomainDeviceList{}}
+	if err := def.Unmarshal(text); err != nil {
+		return out, err
+	}
+	// Block statistics in bulk can crash QEMU during a pull: see pull.go.
+	loading := slices.ContainsFunc(def.Devices.Disks, served)
+	what := golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU
+	if !loading {
+		what |= golibvirt.DomainStatsBlock
+	}
+	records, err := l.ConnectGetAllDomainStats([]golibvirt.Domain{dom}, uint32(what), uint32(golibvirt.ConnectGetAllDomainsStatsNowait))
+	if err != nil || len(records) == 0 {
+		return out, err
+	}
+	out = parseUsage(records[0].Params, def.Devices.Disks)
+	if loading {
+		out.Disks = readDiskUsage(l, dom, def.Devices.Disks)
+	}
+	return out, nil
+}
+
+// readDiskUsage reads the counters of each disk with a call that is safe during a pull. It stops at the first error.
+func readDiskUsage(l *golibvirt.Libvirt, dom golibvirt.Domain, disks []libvirtxml.DomainDisk) map[string]hypervisor.DiskUsage {
+	out := map[string]hypervisor.DiskUsage{}
+	for _, disk := range disks {
+		reads, readBytes, writes, writeBytes, _, err := l.DomainBlockStats(dom, disk.Target.Dev)
+		if err != nil {
+			break
+		}
+		out[disk.Serial] = hypervisor.DiskUsage{Reads: uint64(reads), ReadBytes: uint64(readBytes), Writes: uint64(writes), WriteBytes: uint64(writeBytes)}
+	}
+	return out
+}
+
+// parseUsage converts libvirt's statistics of a domain.
+func parseUsage(params []golibvirt.TypedParam, disks []libvirtxml.DomainDisk) (out hypervisor.Usage) {
 	numbers, blocks := map[string]uint64{}, map[string]string{} // blocks: "block.0." by "vda"
-	for _, p := range records[0].Params {
+	for _, p := range params {
 		switch v := p.Value.I.(type) {
 		case uint64:
 			if numbers[p.Field] = v; strings.HasSuffix(p.Field, ".delay") {
@@ -123,11 +161,11 @@ func (d *Driver) Usage(ctx context.Context, instance string) (out hypervisor.Usa
 		}
 	}
 	out.MemoryKiB, out.UsableKiB, out.Disks = numbers["balloon.available"], numbers["balloon.usable"], map[string]hypervisor.DiskUsage{}
-	for _, disk := range def.Devices.Disks {
+	for _, disk := range disks {
 		b := blocks[disk.Target.Dev]
 		if reads, told := numbers[b+"rd.reqs"]; told {
 			out.Disks[disk.Serial] = hypervisor.DiskUsage{Reads: reads, ReadBytes: numbers[b+"rd.bytes"], Writes: numbers[b+"wr.reqs"], WriteBytes: numbers[b+"wr.bytes"]}
 		}
 	}
-	return out, nil
+	return out
 }

@@ -1,0 +1,127 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// When a block pull completes, fails or is cancelled, QEMU keeps a filter node without a child until libvirt dismisses the job.
+// If QEMU gets the command query-named-block-nodes in that interval, it crashes (https://gitlab.com/qemu-project/qemu/-/issues/3149).
+// The command lists the nodes of all disks, and a pull can end at any moment. So the driver never causes that command
+// while any disk of the guest has a pull.
+//
+// libvirt sends the command by itself after each pull that completes. It also sends it for a disk's size, for block statistics in
+// bulk, and for backups, checkpoints and migrations. Therefore:
+//
+//   - A guest has one pull at a time. Otherwise the query after one pull can hit the end of another.
+//   - Call stopPulls before any of the other operations.
+//   - Only a disk that is served has a pull. libvirt removes the server from the definition after it has dismissed the job.
+//
+// The driver asks libvirt which pulls exist, so these rules also hold for pulls that an earlier agent started.
+
+// pullLock returns a guest's lock. startPull holds it for writing. A caller that holds it for reading knows that no pull starts.
+// Writers never wait for the lock, so a reader may take it twice.
+func (d *Driver) pullLock(instance string) *sync.RWMutex {
+	lock, _ := d.pullLocks.LoadOrStore(instance, new(sync.RWMutex))
+	return lock.(*sync.RWMutex)
+}
+
+// startPull starts the pull of a disk that has no job. It does nothing if the guest has another pull, or if pulls are stopped.
+func (d *Driver) startPull(ctx context.Context, instance string, dom golibvirt.Domain, dev string) error {
+	lock := d.pullLock(instance)
+	if !lock.TryLock() {
+		return nil
+	}
+	// If reach returns before its call does, it refuses the guest's other calls until then, including those of stopPulls.
+	defer lock.Unlock()
+	devs, err := d.servedDisks(ctx, dom)
+	if err != nil || !slices.Contains(devs, dev) { // its pull has completed since the caller read the definition
+		return err
+	}
+	return d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
+		for _, other := range devs {
+			if found, err := hasPull(l, dom, other); found || err != nil {
+				return err
+			}
+		}
+		return l.DomainBlockPull(dom, dev, 0, 0)
+	})
+}
+
+// stopPulls cancels a guest's pulls, and prevents new ones until the caller calls allow. The data that was loaded stays, and
+// Load starts the pulls again. If no disk is served, stopPulls does not call QEMU.
+func (d *Driver) stopPulls(ctx context.Context, instance string, dom golibvirt.Domain, limit time.Duration) (allow func(), err error) {
+	lock := d.pullLock(instance)
+	lock.RLock()
+	devs, err := d.servedDisks(ctx, dom)
+	if err == nil && len(devs) > 0 {
+		deadline := time.Now().Add(limit)
+		err = d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
+			for _, dev := range devs {
+				if err := cancelPull(l, dom, dev, deadline); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+	}
+	if hasCode(err, golibvirt.ErrOperationInvalid) { // the guest has ended
+		err = errors.Join(hypervisor.ErrState, err)
+	}
+	if err != nil {
+		lock.RUnlock()
+		return nil, noGuest(err)
+	}
+	return lock.RUnlock, nil
+}
+
+// cancelPull returns when libvirt has dismissed the disk's pull. QEMU refuses to cancel a pull that has just ended by
+// itself, so cancelPull ignores errors until the deadline.
+func cancelPull(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string, deadline time.Time) error {
+	for {
+		if found, err := hasPull(l, dom, dev); !found || err != nil {
+			return err
+		}
+		if err := l.DomainBlockJobAbort(dom, dev, 0); err == nil || time.Now().After(deadline) {
+			return err
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+// hasPull reports whether a disk has a pull, including one that has ended and is not dismissed yet.
+func hasPull(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) (bool, error) {
+	found, kind, _, _, _, err := l.DomainGetBlockJobInfo(dom, dev, 0)
+	if hasCode(err, golibvirt.ErrInvalidArg) { // the disk was detached
+		return false, nil
+	}
+	return found != 0 && golibvirt.DomainBlockJobType(kind) == golibvirt.DomainBlockJobTypePull, err
+}
+
+// servedDisks returns the names of the disks that still read from a server, such as vdb.
+func (d *Driver) servedDisks(ctx context.Context, dom golibvirt.Domain) (devs []string, err error) {
+	def, err := d.liveDomain(ctx, dom)
+	if err != nil {
+		return nil, err
+	}
+	for _, disk := range def.Devices.Disks {
+		if served(disk) {
+			devs = append(devs, disk.Target.Dev)
+		}
+	}
+	return devs, nil
+}
+
+// served reports whether a part of a disk is still read from a server.
+func served(disk libvirtxml.DomainDisk) bool {
+	b := disk.BackingStore
+	return b != nil && b.Source != nil && b.Source.Network != nil
+}
