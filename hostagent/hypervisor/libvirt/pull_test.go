@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,24 +23,29 @@ import (
 // pullBench is a guest with a root disk and three disks that load slowly. The guest stays paused, so it needs little CPU.
 type pullBench struct {
 	*rig
-	t       *testing.T
-	spec    hypervisor.Spec
-	loading []hypervisor.Disk
-	gate    chan struct{} // close it to load at full speed
+	t        *testing.T
+	spec     hypervisor.Spec
+	loading  []hypervisor.Disk
+	nextDisk func(*testing.T) hypervisor.Disk
+	gate     chan struct{} // close it to load at full speed
 }
 
-// newPullBench starts the guest, and has QEMU log each command that it gets.
-func newPullBench(t *testing.T, r *rig, newDisk func(*testing.T) hypervisor.Disk) *pullBench {
-	b := &pullBench{rig: r, t: t, spec: r.spec(1), gate: make(chan struct{})}
+// newPullBench starts the guest, and has QEMU log each command that it gets. runDir is the folder that libvirtd sees as /run/libvirt.
+func newPullBench(t *testing.T, r *rig, runDir string) *pullBench {
+	b := &pullBench{rig: r, t: t, nextDisk: r.newDisk(), spec: r.spec(1), gate: make(chan struct{})}
 	path, err := r.DiskSocket(t.Context(), r.instance, "vol-00000000000000001")
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = os.Remove(path) })
-	t.Cleanup(serveLines(t, path, lines{gate: b.gate, delay: 20 * time.Millisecond}))
+	listen := strings.Replace(path, "/run/libvirt", runDir, 1)
+	if err := os.MkdirAll(filepath.Dir(listen), 0o711); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.Remove(listen) })
+	t.Cleanup(serveLines(t, listen, lines{gate: b.gate, delay: 20 * time.Millisecond}))
 	t.Cleanup(func() { r.remove(t) }) // before the server, which waits for its clients
 	for range 3 {
-		disk := newDisk(t)
+		disk := b.nextDisk(t)
 		sh(t, "qemu-img", "create", "-q", "-f", "qcow2", "-u", "-F", "raw", "-b", "nbd+unix:///x?socket="+path, disk.Path, fmt.Sprint(linesSize))
 		disk.Backing = &hypervisor.Disk{Format: "raw", Socket: path, Serial: "x"}
 		b.loading = append(b.loading, disk)
@@ -150,8 +156,7 @@ func (refusingHost) Prepare(context.Context, hypervisor.Offer) (hypervisor.Answe
 // Each operation runs while a disk loads. None may list QEMU's block nodes before the pull is dismissed.
 func TestBlockNodesAreNotListedDuringAPull(t *testing.T) {
 	r := newRig(t, Options{})
-	newDisk := r.newDisk()
-	b := newPullBench(t, r, newDisk)
+	b := newPullBench(t, r, "/run/libvirt")
 	ctx, root := t.Context(), b.spec.Disks[0]
 	backup := func(name, since string) error {
 		disk := hypervisor.BackupDisk{Export: "snap-1", Path: root.Path, Scratch: root.Path + ".scratch", Since: since}
@@ -176,12 +181,13 @@ func TestBlockNodesAreNotListedDuringAPull(t *testing.T) {
 			defer restarted.Close()
 			return resize(restarted, 21)
 		}},
-		{"attach", func() error { return r.Plug(ctx, r.instance, 1, newDisk(t), hypervisor.Up) }},
+		{"attach", func() error { return r.Plug(ctx, r.instance, 1, b.nextDisk(t), hypervisor.Up) }},
 		{"full backup", func() error { return backup("one", "") }},
 		{"end of the full backup", func() error { return endBackup("one") }},
 		{"incremental backup", func() error { return backup("two", "one") }},
 		{"end of the incremental backup", func() error { return endBackup("two", "one") }},
 		{"migration", b.offerMigration},
+		{"hibernation", b.saveAndResume},
 	} {
 		b.awaitPull()
 		if err := op.do(); err != nil {
@@ -190,19 +196,7 @@ func TestBlockNodesAreNotListedDuringAPull(t *testing.T) {
 		t.Log("checking", op.name)
 		b.checkCommands()
 	}
-	b.awaitPull()
-	if err := r.Save(ctx, r.instance, 1, io.Discard); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(ctx, r.instance, 1, hypervisor.Resume); err != nil { // QEMU does not write to its disks until then
-		t.Fatal(err)
-	}
-	b.call(func(l *golibvirt.Libvirt, dom golibvirt.Domain) error { return l.DomainSuspend(dom) })
-	b.awaitPull()
 	close(b.gate)
-	if err := resize(r.Driver, 21); err != nil { // ends the pull that has a rate limit
-		t.Fatal(err)
-	}
 	b.loadAll()
 	if counts := b.checkCommands(); counts["block-stream"] < len(b.loading) || counts["query-named-block-nodes"] == 0 {
 		t.Errorf("QEMU's log lacks commands: %v", counts)
@@ -235,27 +229,33 @@ func (b *pullBench) offerMigration() error {
 	return nil
 }
 
-// loadAll loads all disks, while statistics are read without a pause.
+// saveAndResume saves the guest, and then resumes it once, because QEMU does not write to its disks until then.
+func (b *pullBench) saveAndResume() error {
+	if err := b.Save(b.t.Context(), b.instance, 1, io.Discard); err != nil {
+		return err
+	}
+	b.call(func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+		return errors.Join(l.DomainResume(dom), l.DomainSuspend(dom))
+	})
+	return nil
+}
+
+// loadAll loads all disks, and reads statistics meanwhile.
 func (b *pullBench) loadAll() {
 	b.t.Helper()
-	ctx, cancel := context.WithCancel(b.t.Context())
-	var wg sync.WaitGroup
-	defer wg.Wait()
-	defer cancel()
-	wg.Go(func() {
-		for ctx.Err() == nil {
-			_, _ = b.Usage(ctx, b.instance)
-			<-time.After(10 * time.Millisecond) // no pull starts during a measurement
+	testkit.Wait(b.t, 2*time.Minute, "all disks to be loaded", func() bool {
+		if _, err := b.Usage(b.t.Context(), b.instance); err != nil {
+			b.t.Fatal(err)
 		}
+		return b.load()
 	})
-	testkit.Wait(b.t, 2*time.Minute, "all disks to be loaded", b.load)
 }
 
 // A pull that completes while libvirtd is down stays undismissed until libvirtd has reconnected to QEMU.
 func TestPullCompletesWhileLibvirtdIsDown(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	daemon, r := ownRig(t)
-	b := newPullBench(t, r, r.newDisk())
+	b := newPullBench(t, r, filepath.Dir(daemon.Socket()))
 	pid, first := r.pid(t), b.loading[0]
 	if _, _, err := r.Load(t.Context(), r.instance, 1, first.Serial); err != nil {
 		t.Fatal(err)
