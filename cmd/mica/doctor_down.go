@@ -43,7 +43,7 @@ func doctorCommand() *cobra.Command {
 
 func diagnose(cmd *cobra.Command, cfg *config, asJSON, fix bool) error {
 	look := func() []doctor.Check {
-		return slices.Concat(doctor.Run(cmd.Context(), doctorConfig(cfg)), []doctor.Check{unknownGuests(cfg)}, hostsPassedOver(cmd), serversClocks(cmd))
+		return slices.Concat(doctor.Run(cmd.Context(), doctorConfig(cfg)), []doctor.Check{unknownGuests(cfg)}, hostsPassedOver(cmd), serversClocks(cmd), telemetryChecks(cfg.DataDir))
 	}
 	checks := look()
 	if fix {

@@ -3,21 +3,60 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/logs"
 	"github.com/micacloud/mica/controlplane/telemetry"
+	"github.com/micacloud/mica/hostagent/doctor"
 )
+
+// The folders of telemetry in a server's data directory.
+const (
+	metricsDir   = "metrics"
+	logEventsDir = "log-events"
+)
+
+// telemetryChecks returns doctor's line for each store of telemetry that exists on this machine.
+func telemetryChecks(dataDir string) (checks []doctor.Check) {
+	for _, name := range []string{metricsDir, logEventsDir} {
+		if dir := filepath.Join(dataDir, name); exists(dir) {
+			checks = append(checks, telemetryCheck("stored "+strings.ReplaceAll(name, "-", " "), dir))
+		}
+	}
+	return checks
+}
+
+// telemetryCheck only warns, because the rest of Mica works without telemetry.
+func telemetryCheck(name, dir string) doctor.Check {
+	health, err := telemetry.ReadHealth(dir)
+	problems, fixes := health.Failures, []string(nil)
+	if len(problems) > 0 {
+		fixes = append(fixes, "remove the cause, such as a lack of disk space or memory; Mica keeps retrying")
+	}
+	if n := len(health.Damaged); n > 0 {
+		problems = append(problems, fmt.Sprintf("damaged data was set aside in %s (%d in all; the latest is %s)", health.DamagedDir, n, health.Damaged[n-1]))
+		fixes = append(fixes, "check the disk, then move or delete "+health.DamagedDir+"; in a cluster, the data is copied again from the other servers")
+	}
+	if err != nil {
+		problems = append(problems, err.Error())
+	}
+	if len(problems) == 0 {
+		return doctor.Check{Name: name, Status: doctor.Pass, Detail: "no damage has been found"}
+	}
+	return doctor.Check{Name: name, Status: doctor.Warn, Detail: strings.Join(problems, "; "), Fix: strings.Join(fixes, "; ")}
+}
 
 func (s *serverProcess) openTelemetry() (*telemetry.Metrics, *telemetry.Logs) {
 	retention := func(ctx context.Context) (func(string) int64, error) {
 		v, err := s.node.Read(ctx)
 		return func(stream string) int64 { return logs.Oldest(v, stream, time.Now()) }, err
 	}
-	return telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, "metrics"), s.log), telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, "log-events"), s.log, retention)
+	return telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log), telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, logEventsDir), s.log, retention)
 }
 
 // remoteWriter returns nil unless samples are to go to a store of the operator's too.

@@ -20,31 +20,34 @@ type journal struct {
 	recent, older []string
 }
 
-// replay passes on what earlier runs left. A file ends where a batch is torn.
-func (j *journal) replay(apply func([]byte) error) error {
-	entries, err := os.ReadDir(j.dir)
-	if err != nil {
-		return err
-	}
+// journalFiles returns the paths of the journal's files in a store's folder, from the oldest.
+func journalFiles(dir string) (names []string, err error) {
+	entries, err := readDir(dir)
 	for _, e := range entries {
-		if filepath.Ext(e.Name()) != ".journal" {
-			continue
+		if filepath.Ext(e.Name()) == ".journal" && e.Type().IsRegular() {
+			names = append(names, filepath.Join(dir, e.Name()))
 		}
-		name := filepath.Join(j.dir, e.Name())
-		b, err := os.ReadFile(name)
-		for err == nil && len(b) > 8 {
-			n := 8 + int(binary.BigEndian.Uint32(b))
-			if n == 8 || n > len(b) || crc32.ChecksumIEEE(b[8:n]) != binary.BigEndian.Uint32(b[4:]) {
-				break
-			}
-			err, b = apply(b[8:n]), b[n:]
-		}
-		if err != nil {
-			return err
-		}
-		j.recent = append(j.recent, name)
 	}
-	return nil
+	return names, err
+}
+
+// readJournal returns the intact batches of a file. A torn batch at the end is normal after a crash. damaged reports
+// that a batch before the end has a wrong checksum.
+func readJournal(name string) (batches [][]byte, damaged bool, err error) {
+	b, err := os.ReadFile(name)
+	for len(b) > 8 {
+		n := 8 + int(binary.BigEndian.Uint32(b))
+		if n == 8 || n > len(b) {
+			break
+		}
+		if crc32.ChecksumIEEE(b[8:n]) == binary.BigEndian.Uint32(b[4:]) {
+			batches = append(batches, b[8:n])
+		} else if n < len(b) {
+			damaged = true
+		}
+		b = b[n:]
+	}
+	return batches, damaged, err
 }
 
 func (j *journal) append(batch []byte, durable bool) (err error) {

@@ -7,15 +7,11 @@ import (
 	"fmt"
 	"hash/maphash"
 	"log/slog"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"sync"
 	"time"
-
-	"github.com/VictoriaMetrics/VictoriaMetrics/lib/storage"
 
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
@@ -49,7 +45,6 @@ type Metrics struct {
 	Remote *Remote
 
 	now   func() time.Time
-	tiers [len(tiers)]lazy[*storage.Storage]
 	slots struct {
 		sync.Mutex
 		source string
@@ -63,16 +58,35 @@ type metricBatch struct {
 	Series []metric.Series
 }
 
+func (b metricBatch) place() (engine int, windows []string) {
+	touched := map[int64]bool{}
+	for _, s := range b.Series {
+		for _, x := range s.Samples {
+			touched[x.At-x.At%tiers[b.Tier].window] = true
+		}
+	}
+	for at := range touched {
+		windows = append(windows, metricWindowName(at, b.Tier))
+	}
+	return b.Tier, windows
+}
+
 // OpenMetrics opens the metrics in a folder. Run or Close closes them.
 func OpenMetrics(dir string, log *slog.Logger) *Metrics {
 	m := &Metrics{now: time.Now}
-	for i, t := range tiers {
-		m.tiers[i].dir = filepath.Join(dir, t.name)
-		m.tiers[i].open = func(dir string) *storage.Storage {
-			return storage.MustOpenStorage(dir, storage.OpenOptions{Retention: t.keep + spare, FutureRetention: 48 * time.Hour})
-		}
+	var names []string
+	for _, t := range tiers {
+		names = append(names, t.name)
 	}
-	m.open(dir, log, m)
+	if marksLost := m.open(dir, log, m, names...); marksLost {
+		// Only windows with a mark are summed up, and any window may have samples.
+		var all []string
+		now := m.now().UnixMilli()
+		for at := now - now%windowMillis; at > now-(metric.KeepSamples+spare).Milliseconds(); at -= windowMillis {
+			all = append(all, metricWindowName(at, 0))
+		}
+		m.markWritten(all)
+	}
 	return m
 }
 
@@ -138,67 +152,47 @@ func (m *Metrics) Read(ctx context.Context, owner model.Owned, of model.Metric, 
 	return out, nil
 }
 
-func (m *Metrics) search(ctx context.Context, tier int, name string, from, to int64) (out []metric.Series, err error) {
-	err = m.tiers[tier].read(func(db *storage.Storage) (err error) {
-		out, err = search(ctx, db, name, from, to)
-		return err
-	})
-	return out, err
+func (m *Metrics) search(ctx context.Context, tier int, name string, from, to int64) ([]metric.Series, error) {
+	r, err := m.engines[tier].read(ctx, request{Op: opSearch, Text: name, From: from, To: to})
+	return r.Series, err
 }
 
 // Flush makes all that was put readable now.
 func (m *Metrics) Flush() (err error) {
-	for i := range m.tiers {
-		err = errors.Join(err, m.tiers[i].read(func(db *storage.Storage) error { db.DebugFlush(); return nil }))
+	for tier := range tiers {
+		err = errors.Join(err, m.flush(context.Background(), tier))
 	}
 	return err
 }
 
+func (m *Metrics) flush(ctx context.Context, tier int) error {
+	_, err := m.engines[tier].read(ctx, request{Op: opFlush})
+	return err
+}
+
 // List implements metric.Store. The engine's index knows days.
-func (m *Metrics) List(_ context.Context, owner model.Owned, namespace, name string, since time.Time) (out []model.Metric, err error) {
-	names := map[string]bool{}
-	err = m.tiers[0].read(func(db *storage.Storage) error {
-		filter, err := where(labelScope, scope(owner))
-		if err != nil {
-			return err
-		}
-		found, err := db.SearchMetricNames(nil, filter, storage.TimeRange{MinTimestamp: since.UnixMilli(), MaxTimestamp: m.now().Add(metric.MaxAhead).UnixMilli()}, maxSeries, deadline())
-		var labels storage.MetricName
-		for _, f := range found {
-			if err := labels.UnmarshalString(f); err != nil {
-				return err
-			}
-			names[string(labels.MetricGroup)] = true
-		}
-		return err
-	})
-	for _, full := range slices.Sorted(maps.Keys(names)) {
-		if _, of := splitName(full); (namespace == "" || of.Namespace == namespace) && (name == "" || of.Name == name) {
+func (m *Metrics) List(ctx context.Context, owner model.Owned, namespace, name string, since time.Time) (out []model.Metric, err error) {
+	r, err := m.engines[0].read(ctx, request{Op: opList, Text: scope(owner), From: since.UnixMilli(), To: m.now().Add(metric.MaxAhead).UnixMilli()})
+	for _, of := range r.Metrics {
+		if (namespace == "" || of.Namespace == namespace) && (name == "" || of.Name == name) {
 			out = append(out, of)
 		}
 	}
 	return out, err
 }
 
-func (m *Metrics) apply(batch []byte, _ bool) (windows []string, err error) {
+func (m *Metrics) parse(encoded []byte) (batch, error) {
 	var b metricBatch
-	if err := decode(batch, &b); err != nil || len(b.Series) == 0 {
+	if err := decode(encoded, &b); err != nil {
 		return nil, err
 	}
 	if b.Tier < 0 || b.Tier >= len(tiers) {
 		return nil, fmt.Errorf("this server knows no tier %d of metrics", b.Tier)
 	}
-	touched := map[int64]bool{}
-	for _, s := range b.Series {
-		for _, x := range s.Samples {
-			touched[x.At-x.At%tiers[b.Tier].window] = true
-		}
-	}
-	for at := range touched {
-		windows = append(windows, fmt.Sprintf("%013d %d", at, b.Tier))
-	}
-	return windows, m.tiers[b.Tier].use(func(db *storage.Storage) error { db.AddRows(rows(b.Series), 64); return nil })
+	return b, nil
 }
+
+func metricWindowName(from int64, tier int) string { return fmt.Sprintf("%013d %d", from, tier) }
 
 func metricWindow(name string) (from int64, tier int, ok bool) {
 	_, err := fmt.Sscanf(name, "%d %d", &from, &tier)
@@ -210,7 +204,7 @@ func (m *Metrics) export(ctx context.Context, window string) ([]byte, string, er
 	if !ok {
 		return nil, "", fmt.Errorf("%q is no window", window)
 	}
-	if err := m.Flush(); err != nil {
+	if err := m.flush(ctx, tier); err != nil {
 		return nil, "", err
 	}
 	series, err := m.search(ctx, tier, "", from, from+tiers[tier].window)
@@ -226,6 +220,9 @@ func (m *Metrics) maintain(ctx context.Context) error {
 	file := filepath.Join(m.dir, "summed-up")
 	text, _ := os.ReadFile(file)
 	next, _ := strconv.ParseInt(string(text), 10, 64) // without it, all is done again
+	if next > m.now().UnixMilli() {
+		next = 0 // the file is damaged
+	}
 	was := next
 	for _, w := range m.windows(func(w string) bool {
 		from, tier, ok := metricWindow(w)
@@ -273,11 +270,4 @@ func (m *Metrics) sumUp(ctx context.Context, hour int64) error {
 		}
 	}
 	return nil
-}
-
-func (m *Metrics) close() (err error) {
-	for i := range m.tiers {
-		err = errors.Join(err, m.tiers[i].close())
-	}
-	return err
 }

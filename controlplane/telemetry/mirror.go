@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,15 +18,19 @@ import (
 	"github.com/micacloud/mica/internal/atomicfile"
 )
 
-// engine is what a Mirror keeps the same on all servers. A window names a stretch of time.
-type engine interface {
-	// apply writes a batch and returns the windows that it touched. again says that some of it may be there already.
-	apply(batch []byte, again bool) (windows []string, err error)
+// batch is a set of samples or log events that are written together.
+type batch interface {
+	// place returns the index of the engine that stores the batch, and the windows that the batch touches.
+	place() (engine int, windows []string)
+}
+
+// content is what a Mirror keeps the same on all servers. A window names a stretch of time.
+type content interface {
+	parse(encoded []byte) (batch, error)
 	// export returns a part of a window as a batch, and the name of the next part, if there is one.
-	export(ctx context.Context, window string) (batch []byte, next string, err error)
+	export(ctx context.Context, window string) (encoded []byte, next string, err error)
 	// maintain does what time brings.
 	maintain(ctx context.Context) error
-	close() error
 }
 
 func encode(v any) ([]byte, error) {
@@ -45,10 +50,11 @@ const (
 
 // Mirror makes an engine's writes durable, and copies those of other servers.
 type Mirror struct {
-	dir    string
-	log    *slog.Logger
-	engine engine
-	run    string // tells this process's numbers of batches from another's
+	dir     string
+	log     *slog.Logger
+	content content
+	engines []*supervisor
+	run     string // tells this process's numbers of batches from another's
 
 	mu      sync.Mutex
 	journal journal
@@ -56,62 +62,169 @@ type Mirror struct {
 	first   int
 	size    int
 	saved   []byte
-	marks   struct {
-		Written map[string]int64 // by window: when it was last written to, in seconds since 1970
-		Copied  map[string]int64 // by server: up to when, by its clock, its writes are here
-	}
+	marks   marks
+	// copiedBefore is marks.Copied as of the turn before last and the last turn. The former is safely on the engines' disk.
+	copiedBefore [2]map[string]int64
+	rewinds      int // how often marks.Copied was set back
 }
 
-// open reads what the folder has. A store that cannot be read must not keep the cloud from starting: its calls fail.
-func (m *Mirror) open(dir string, log *slog.Logger, e engine) {
-	m.dir, m.log, m.engine, m.run, m.journal.dir = dir, log, e, rand.Text(), dir
-	m.marks.Written, m.marks.Copied = map[string]int64{}, map[string]int64{}
-	_, err := os.Stat(dir)
-	if errors.Is(err, os.ErrNotExist) {
-		return
+const marksFile = "marks.json"
+
+type marks struct {
+	Written map[string]int64 // by window: when it was last written to, in seconds since 1970
+	Copied  map[string]int64 // by server: up to when, by its clock, its writes are here
+}
+
+// open reads the marks and the journal, and waits for no engine. A store that cannot be read must not keep the server
+// from starting, so only its calls fail.
+func (m *Mirror) open(dir string, log *slog.Logger, c content, engines ...string) (marksLost bool) {
+	m.dir, m.log, m.content, m.run, m.journal.dir = dir, log, c, rand.Text(), dir
+	m.marks = marks{map[string]int64{}, map[string]int64{}}
+	for _, name := range engines {
+		f := folder{layout: layoutOf(name), store: dir, name: name, log: log.With("engine", name), damaged: func() { m.rewind(true) }}
+		f.clearFailure()
+		m.engines = append(m.engines, newSupervisor(f, func() { m.rewind(false) }))
 	}
-	if m.saved, _ = os.ReadFile(filepath.Join(dir, "marks.json")); m.saved != nil { // without them all is copied again
-		err = json.Unmarshal(m.saved, &m.marks)
-	}
-	if err = errors.Join(err, m.journal.replay(func(b []byte) error { return m.apply(b, true) })); err != nil {
+	marksLost, err := m.readMarks()
+	if err = errors.Join(err, m.resumeJournal()); err != nil {
 		log.Error("cannot read all metrics or log events", "dir", dir, "err", err)
 	}
+	return marksLost
 }
 
-func (m *Mirror) apply(batch []byte, again bool) error {
-	if err := os.MkdirAll(m.dir, 0o700); err != nil {
-		return err
+// readMarks reads the saved marks. Without them everything is copied again.
+func (m *Mirror) readMarks() (lost bool, err error) {
+	var saved marks
+	b, err := os.ReadFile(filepath.Join(m.dir, marksFile))
+	if errors.Is(err, os.ErrNotExist) {
+		return false, nil
 	}
-	if err := room(m.dir); err != nil {
-		return err
+	if err == nil {
+		err = json.Unmarshal(b, &saved)
 	}
-	windows, err := m.engine.apply(batch, again)
+	if err != nil && blamesMachine(err.Error()) {
+		return true, err
+	}
+	if err != nil {
+		return true, setAside(m.log, m.dir, marksFile, err.Error(), os.Rename)
+	}
+	maps.Copy(m.marks.Written, saved.Written)
+	maps.Copy(m.marks.Copied, saved.Copied)
+	m.saved, m.copiedBefore = b, [2]map[string]int64{saved.Copied, saved.Copied}
+	return false, nil
+}
+
+// resumeJournal takes over the files of earlier runs, and starts the engines that have to replay them.
+func (m *Mirror) resumeJournal() error {
+	names, err := journalFiles(m.dir)
+	replaying := map[int]bool{}
+	for _, name := range names {
+		batches, damaged, unreadable := readJournal(name)
+		if unreadable != nil {
+			if err = errors.Join(err, unreadable); !blamesMachine(unreadable.Error()) {
+				err = errors.Join(err, setAside(m.log, m.dir, filepath.Base(name), unreadable.Error(), os.Rename))
+			}
+			continue
+		}
+		for _, encoded := range batches {
+			b, err := m.content.parse(encoded)
+			if err != nil {
+				damaged = true
+				continue
+			}
+			engine, windows := b.place()
+			replaying[engine] = true
+			m.markWritten(windows)
+		}
+		if damaged {
+			err = errors.Join(err, setAside(m.log, m.dir, filepath.Base(name), "some batches cannot be read; the others were stored", os.Link))
+		}
+		m.journal.recent = append(m.journal.recent, name)
+	}
+	for engine := range replaying {
+		m.engines[engine].startReplay()
+	}
+	return err
+}
+
+func (m *Mirror) markWritten(windows []string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, w := range windows {
 		m.marks.Written[w] = time.Now().Unix()
 	}
+}
+
+// rewind makes this server copy again what it copied in the last minutes, or everything. Copied batches are not in the journal.
+func (m *Mirror) rewind(everything bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if everything {
+		m.copiedBefore[0] = nil
+	}
+	m.rewinds++
+	m.copiedBefore[1] = m.copiedBefore[0]
+	clear(m.marks.Copied)
+	maps.Copy(m.marks.Copied, m.copiedBefore[0])
+	m.warn(context.Background(), m.saveMarks())
+}
+
+// write gives a batch to its engine. It returns the child that has the batch, or nil for an empty batch. again says that
+// part of the batch may be stored already.
+func (m *Mirror) write(b batch, encoded []byte, again bool) (*child, error) {
+	engine, windows := b.place()
+	if len(windows) == 0 {
+		return nil, nil
+	}
+	if err := os.MkdirAll(m.dir, 0o700); err != nil {
+		return nil, err
+	}
+	if err := room(m.dir, 0); err != nil {
+		return nil, err
+	}
+	defer m.markWritten(windows)
+	return m.engines[engine].write(encoded, again)
+}
+
+// apply writes a batch from another server.
+func (m *Mirror) apply(encoded []byte, again bool) error {
+	b, err := m.content.parse(encoded)
+	if err == nil {
+		_, err = m.write(b, encoded, again)
+	}
 	return err
 }
 
-// accept writes a batch that this server is the first to have.
-func (m *Mirror) accept(v any, durable bool) error {
-	batch, err := encode(v)
-	if err == nil {
-		err = m.apply(batch, false)
-	}
+// accept writes a batch that this server is the first to have. The engine gets it before the journal does, so that a
+// batch that crashes the engine is not replayed.
+func (m *Mirror) accept(b batch, durable bool) error {
+	encoded, err := encode(b)
 	if err != nil {
 		return err
 	}
+	holder, err := m.write(b, encoded, false)
+	if holder == nil || err != nil {
+		return err
+	}
+	if err := m.record(encoded, durable); err != nil || !holder.ended() {
+		return err
+	}
+	// The next child may have read the journal before the batch was in it.
+	_, err = m.write(b, encoded, true)
+	return err
+}
+
+// record keeps a batch in the journal, and in memory for the other servers.
+func (m *Mirror) record(encoded []byte, durable bool) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.recent, m.size = append(m.recent, batch), m.size+len(batch)
+	m.recent, m.size = append(m.recent, encoded), m.size+len(encoded)
 	for m.size > maxRecent {
 		m.size -= len(m.recent[0])
 		m.recent[0] = nil
 		m.recent, m.first = m.recent[1:], m.first+1
 	}
-	return m.journal.append(batch, durable)
+	return m.journal.append(encoded, durable)
 }
 
 // Question is what one server asks another: for a window, or else for the batches from Next on.
@@ -120,6 +233,8 @@ type Question struct {
 	Run    string
 	Next   int
 	Since  int64 // what Answer.Now was when the caller was last up to date
+
+	rewinds int // the caller's Mirror.rewinds when Run and Next were set
 }
 
 // Answer has batches, and the windows that the caller has to ask for besides.
@@ -137,8 +252,8 @@ type Peer func(context.Context, Question) (Answer, error)
 // Answer answers another server.
 func (m *Mirror) Answer(ctx context.Context, q Question) (Answer, error) {
 	if q.Window != "" {
-		batch, next, err := m.engine.export(ctx, q.Window)
-		out := Answer{Batches: [][]byte{batch}}
+		encoded, next, err := m.content.export(ctx, q.Window)
+		out := Answer{Batches: [][]byte{encoded}}
 		if next != "" {
 			out.Windows = []string{next}
 		}
@@ -163,6 +278,9 @@ func (m *Mirror) Answer(ctx context.Context, q Question) (Answer, error) {
 // copyFrom gets what a server has that this one lacks, the newest first, and moves the question on.
 func (m *Mirror) copyFrom(ctx context.Context, id string, ask Peer, q *Question) error {
 	m.mu.Lock()
+	if q.rewinds != m.rewinds {
+		*q = Question{rewinds: m.rewinds}
+	}
 	q.Since = m.marks.Copied[id]
 	m.mu.Unlock()
 	first, err := ask(ctx, *q)
@@ -183,7 +301,7 @@ func (m *Mirror) copyFrom(ctx context.Context, id string, ask Peer, q *Question)
 	q.Run, q.Next = first.Run, first.Next
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if len(m.marks.Written) > 0 {
+	if len(m.marks.Written) > 0 && q.rewinds == m.rewinds {
 		m.marks.Copied[id] = first.Now
 	}
 	return nil
@@ -193,7 +311,7 @@ func (m *Mirror) copyFrom(ctx context.Context, id string, ask Peer, q *Question)
 func (m *Mirror) Run(ctx context.Context, peers func() map[string]Peer) {
 	var all sync.WaitGroup
 	all.Go(func() { every(ctx, time.Minute, func() { m.warn(ctx, m.turn()) }) })
-	all.Go(func() { every(ctx, 10*time.Minute, func() { m.warn(ctx, m.engine.maintain(ctx)) }) })
+	all.Go(func() { every(ctx, 10*time.Minute, func() { m.warn(ctx, m.content.maintain(ctx)) }) })
 	type follower struct {
 		sync.Mutex // held while it copies: a server that is slow holds up no other
 		Question
@@ -218,12 +336,15 @@ func (m *Mirror) Run(ctx context.Context, peers func() map[string]Peer) {
 	m.warn(context.Background(), m.Close())
 }
 
-// Close writes everything to disk.
+// Close writes everything to disk and ends the child processes. If an engine fails to, the journal stays for the next run.
 func (m *Mirror) Close() error {
-	if err := m.engine.close(); err != nil {
-		return err
+	errs := make([]error, len(m.engines))
+	var all sync.WaitGroup
+	for i, e := range m.engines {
+		all.Go(func() { errs[i] = e.close() })
 	}
-	return errors.Join(m.turn(), m.turn())
+	all.Wait()
+	return errors.Join(errors.Join(errs...), m.turn(), m.turn())
 }
 
 func (m *Mirror) warn(ctx context.Context, err error) {
@@ -232,19 +353,29 @@ func (m *Mirror) warn(ctx context.Context, err error) {
 	}
 }
 
-// turn saves the marks, and drops the part of the journal that the engine has long written.
+// turn saves the marks, and drops the part of the journal that the engines have long written.
 func (m *Mirror) turn() error {
+	unsettled := slices.ContainsFunc(m.engines, func(e *supervisor) bool { return !e.settled() })
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	b, err := json.Marshal(m.marks)
-	if err == nil && len(m.marks.Written) > 0 && !bytes.Equal(b, m.saved) {
-		err = atomicfile.Write(filepath.Join(m.dir, "marks.json"), b, 0o600)
-	}
-	if err != nil {
+	if err := m.saveMarks(); err != nil || unsettled {
+		m.journal.end() // keeps each file small
 		return err
 	}
-	m.saved = b
+	m.copiedBefore = [2]map[string]int64{m.copiedBefore[1], maps.Clone(m.marks.Copied)}
 	return m.journal.turn()
+}
+
+// saveMarks needs m.mu.
+func (m *Mirror) saveMarks() error {
+	b, err := json.Marshal(m.marks)
+	if err == nil && len(m.marks.Written) > 0 && !bytes.Equal(b, m.saved) {
+		err = atomicfile.Write(filepath.Join(m.dir, marksFile), b, 0o600)
+	}
+	if err == nil {
+		m.saved = b
+	}
+	return err
 }
 
 // windows returns those that were written to, in order, and forgets those that are gone.

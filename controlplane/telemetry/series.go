@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -42,9 +43,13 @@ func fullName(o model.Owned, m model.Metric) string {
 	return strings.Join(parts, separator)
 }
 
-func splitName(name string) (model.Owned, model.Metric) {
+// splitName is the reverse of fullName. It fails only on a name from a damaged index.
+func splitName(name string) (model.Owned, model.Metric, error) {
 	p := strings.Split(name, separator)
-	return model.Owned{Account: p[0], Region: p[1]}, metric.Named(p[2], p[3], p[4:]...)
+	if len(p) < 4 || len(p)%2 != 0 {
+		return model.Owned{}, model.Metric{}, fmt.Errorf("%q is not the name of a metric", name)
+	}
+	return model.Owned{Account: p[0], Region: p[1]}, metric.Named(p[2], p[3], p[4:]...), nil
 }
 
 func rows(series []metric.Series) []storage.MetricRow {
@@ -76,7 +81,13 @@ func where(label, value string) ([]*storage.TagFilters, error) {
 	return []*storage.TagFilters{f}, f.Add([]byte(label), []byte(cmp.Or(value, ".+")), false, value == "")
 }
 
-func deadline() uint64 { return uint64(time.Now().Add(time.Minute).Unix()) }
+// deadline returns the deadline of ctx in the engine's form.
+func deadline(ctx context.Context) uint64 {
+	if at, ok := ctx.Deadline(); ok {
+		return uint64(at.Unix())
+	}
+	return math.MaxUint64
+}
 
 // row is one field of a sample.
 type row struct {
@@ -85,11 +96,14 @@ type row struct {
 	value float64
 }
 
-// search returns the samples of a metric in [from, to), or those of all if the name is empty.
-func search(ctx context.Context, db *storage.Storage, name string, from, to int64) (out []metric.Series, err error) {
+// seriesKey identifies the series in the engine that together make up a metric.Series.
+type seriesKey struct{ name, unit, source string }
+
+// scan passes on each block of a metric in [from, to), or of all metrics if the name is empty.
+func scan(ctx context.Context, db *storage.Storage, name string, from, to int64, each func(key seriesKey, field int, times []int64, values []float64) error) error {
 	filter, err := where("", name)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var (
 		q      storage.Search
@@ -97,34 +111,54 @@ func search(ctx context.Context, db *storage.Storage, name string, from, to int6
 		labels storage.MetricName
 		times  []int64
 		values []float64
-		n      int
 	)
-	during, found := storage.TimeRange{MinTimestamp: from, MaxTimestamp: to - 1}, map[[3]string][]row{}
-	q.Init(nil, db, filter, during, maxSeries, deadline())
+	during := storage.TimeRange{MinTimestamp: from, MaxTimestamp: to - 1}
+	q.Init(nil, db, filter, during, maxSeries, deadline(ctx))
 	defer q.MustClose()
 	for q.NextMetricBlock() {
 		q.MetricBlockRef.BlockRef.MustReadBlock(&block)
 		if err := errors.Join(ctx.Err(), labels.Unmarshal(q.MetricBlockRef.MetricName), block.UnmarshalData()); err != nil {
-			return nil, err
+			return err
+		}
+		field := slices.Index(fields, string(labels.GetTagValue(labelField)))
+		if field < 0 {
+			return fmt.Errorf("the series %s has an unknown field", &labels)
 		}
 		times, values = block.AppendRowsWithTimeRangeFilter(times[:0], values[:0], during)
-		if n += len(times); n > maxRows && name != "" {
-			return nil, fmt.Errorf("%w: the metric has more than %d samples in that time: ask for a shorter one", metric.ErrQuery, maxRows)
+		key := seriesKey{string(labels.MetricGroup), string(labels.GetTagValue(labelUnit)), string(labels.GetTagValue(labelSource))}
+		if err := each(key, field, times, values); err != nil {
+			return err
 		}
-		key := [3]string{string(labels.MetricGroup), string(labels.GetTagValue(labelUnit)), string(labels.GetTagValue(labelSource))}
-		field, have := slices.Index(fields, string(labels.GetTagValue(labelField))), found[key]
+	}
+	return q.Error()
+}
+
+// search returns the samples of a metric in [from, to), or those of all if the name is empty.
+func search(ctx context.Context, db *storage.Storage, name string, from, to int64) (out []metric.Series, err error) {
+	found, n := map[seriesKey][]row{}, 0
+	err = scan(ctx, db, name, from, to, func(key seriesKey, field int, times []int64, values []float64) error {
+		if n += len(times); n > maxRows && name != "" {
+			return fmt.Errorf("%w: the metric has more than %d samples in that time: ask for a shorter one", metric.ErrQuery, maxRows)
+		}
+		have := found[key]
 		for i, at := range times {
 			have = append(have, row{at, field, values[i]})
 		}
 		found[key] = have
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	for key, have := range found {
-		if s := (metric.Series{Unit: key[1], Source: key[2], Samples: samples(have)}); len(s.Samples) > 0 {
-			s.Owner, s.Metric = splitName(key[0])
+		if s := (metric.Series{Unit: key.unit, Source: key.source, Samples: samples(have)}); len(s.Samples) > 0 {
+			if s.Owner, s.Metric, err = splitName(key.name); err != nil {
+				return nil, err
+			}
 			out = append(out, s)
 		}
 	}
-	return out, q.Error()
+	return out, nil
 }
 
 // samples puts rows together. Those that were written twice are there twice until the engine merges them.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -74,14 +73,6 @@ func TestPowerCut(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(after, "1.journal"), slices.Concat(b, b, b[:len(b)/2]), 0o600))
 	has(t, metricsIn(t, after), "2 3 1 2")
-}
-
-func TestADamagedStoreIsAnError(t *testing.T) {
-	dir := t.TempDir()
-	must(t, os.WriteFile(filepath.Join(dir, tiers[0].name), nil, 0o600))
-	if _, err := metricsIn(t, dir).Read(t.Context(), owner, heat, time.Now().Add(-time.Hour), time.Now()); err == nil || !strings.Contains(err.Error(), "remove the folder") {
-		t.Error(err)
-	}
 }
 
 func TestServersCopyFromEachOther(t *testing.T) {

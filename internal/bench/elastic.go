@@ -134,12 +134,13 @@ func idleMetrics(ctx context.Context, _ bool) (share, core float64, err error) {
 	return share, 1, err
 }
 
-// ticksOfGuests is the processor time of Mica, libvirtd and all QEMUs, in hundredths of a second.
+// ticksOfGuests is the processor time of Mica, its telemetry engines, libvirtd and all QEMUs, in hundredths of a second.
 func ticksOfGuests(mica int) (sum int) {
 	files, _ := filepath.Glob("/proc/[0-9]*/stat")
 	for _, file := range files {
 		text, _ := os.ReadFile(file) // it may have ended
-		if f := strings.Fields(string(text)); len(f) > 14 && (f[0] == strconv.Itoa(mica) || f[1] == "(libvirtd)" || strings.HasPrefix(f[1], "(qemu-system")) {
+		if f := strings.Fields(string(text)); len(f) > 14 && (f[0] == strconv.Itoa(mica) || f[1] == "(mica-telemetry)" && f[3] == strconv.Itoa(mica) ||
+			f[1] == "(libvirtd)" || strings.HasPrefix(f[1], "(qemu-system")) {
 			user, _ := strconv.Atoi(f[13])
 			system, _ := strconv.Atoi(f[14])
 			sum += user + system
