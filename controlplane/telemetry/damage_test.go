@@ -305,3 +305,16 @@ func TestEveryDamagedFile(t *testing.T) {
 		}))
 	}
 }
+
+// TestAnOddNameIsNotDamage uses a dimension such as a metric filter could take from a log event.
+func TestAnOddNameIsNotDamage(t *testing.T) {
+	m := metricsIn(t, t.TempDir())
+	odd := metric.Named("Lab", "heat", "room", "a"+separator+"b")
+	must(t, m.Put([]metric.Series{{Owner: owner, Metric: odd, Samples: []metric.Sample{metric.One(yesterday, 1)}}}))
+	put(t, m, "", metric.One(yesterday, 1))
+	must(t, m.Flush())
+	if list, err := m.List(t.Context(), owner, "", "", yesterday); len(list) != 1 || err != nil {
+		t.Errorf("listed %v, error %v", list, err)
+	}
+	testStore{Mirror: &m.Mirror}.hasSetAside(t)
+}

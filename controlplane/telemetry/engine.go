@@ -95,7 +95,7 @@ const (
 // reply is a message from a child to the server.
 type reply struct {
 	ID      uint64
-	Series  []metric.Series
+	Series  []packedSeries
 	Metrics []model.Metric
 	Events  []model.LogEvent
 	Extents map[string]model.LogExtent

@@ -176,7 +176,7 @@ func (in *inspection) inspectCombination(ctx context.Context, partition string) 
 	if reason == "" {
 		return err
 	}
-	// Leaving out data hides a damaged index entry and the other way round. Data that passed a merge is the less likely culprit.
+	// The parts of the index are tried first, because the parts with data have passed a merge.
 	for _, part := range slices.Backward(parts) {
 		still, err := in.probe(ctx, sample{partition, without(parts, part)})
 		if err != nil {

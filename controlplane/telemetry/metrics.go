@@ -154,7 +154,7 @@ func (m *Metrics) Read(ctx context.Context, owner model.Owned, of model.Metric, 
 
 func (m *Metrics) search(ctx context.Context, tier int, name string, from, to int64) ([]metric.Series, error) {
 	r, err := m.engines[tier].read(ctx, request{Op: opSearch, Text: name, From: from, To: to})
-	return r.Series, err
+	return unpack(r.Series), err
 }
 
 // Flush makes all that was put readable now.

@@ -43,7 +43,9 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 	case opFlush:
 		e.db.DebugFlush()
 	case opSearch:
-		r.Series, err = search(ctx, e.db, q.Text, q.From, q.To)
+		var found []metric.Series
+		found, err = search(ctx, e.db, q.Text, q.From, q.To)
+		r.Series = pack(found)
 	case opList:
 		r.Metrics, err = e.list(ctx, labelScope, q.Text, q.From, q.To)
 	default:
@@ -81,11 +83,9 @@ func (e *metricsEngine) list(ctx context.Context, label, value string, from, to 
 		names[string(labels.MetricGroup)] = true
 	}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
-		_, of, err := splitName(name)
-		if err != nil {
-			return nil, err
+		if _, of, ok := splitName(name); ok {
+			out = append(out, of)
 		}
-		out = append(out, of)
 	}
 	return out, nil
 }

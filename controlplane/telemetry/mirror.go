@@ -95,7 +95,11 @@ func (m *Mirror) open(dir string, log *slog.Logger, c content, engines ...string
 // readMarks reads the saved marks. Without them everything is copied again.
 func (m *Mirror) readMarks() (lost bool, err error) {
 	var saved marks
-	b, err := os.ReadFile(filepath.Join(m.dir, marksFile))
+	path := filepath.Join(m.dir, marksFile)
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() { // reading a pipe would block the server's start
+		return true, setAside(m.log, m.dir, marksFile, "it is not a regular file", os.Rename)
+	}
+	b, err := os.ReadFile(path)
 	if errors.Is(err, os.ErrNotExist) {
 		return false, nil
 	}

@@ -43,13 +43,14 @@ func fullName(o model.Owned, m model.Metric) string {
 	return strings.Join(parts, separator)
 }
 
-// splitName is the reverse of fullName. It fails only on a name from a damaged index.
-func splitName(name string) (model.Owned, model.Metric, error) {
+// splitName is the reverse of fullName. Callers skip a malformed name and do not count it as damage, because an account
+// might be able to write such a name.
+func splitName(name string) (owner model.Owned, of model.Metric, ok bool) {
 	p := strings.Split(name, separator)
 	if len(p) < 4 || len(p)%2 != 0 {
-		return model.Owned{}, model.Metric{}, fmt.Errorf("%q is not the name of a metric", name)
+		return owner, of, false
 	}
-	return model.Owned{Account: p[0], Region: p[1]}, metric.Named(p[2], p[3], p[4:]...), nil
+	return model.Owned{Account: p[0], Region: p[1]}, metric.Named(p[2], p[3], p[4:]...), true
 }
 
 func rows(series []metric.Series) []storage.MetricRow {
@@ -122,7 +123,7 @@ func scan(ctx context.Context, db *storage.Storage, name string, from, to int64,
 		}
 		field := slices.Index(fields, string(labels.GetTagValue(labelField)))
 		if field < 0 {
-			return fmt.Errorf("the series %s has an unknown field", &labels)
+			continue // like a malformed name
 		}
 		times, values = block.AppendRowsWithTimeRangeFilter(times[:0], values[:0], during)
 		key := seriesKey{string(labels.MetricGroup), string(labels.GetTagValue(labelUnit)), string(labels.GetTagValue(labelSource))}
@@ -151,10 +152,8 @@ func search(ctx context.Context, db *storage.Storage, name string, from, to int6
 		return nil, err
 	}
 	for key, have := range found {
-		if s := (metric.Series{Unit: key.unit, Source: key.source, Samples: samples(have)}); len(s.Samples) > 0 {
-			if s.Owner, s.Metric, err = splitName(key.name); err != nil {
-				return nil, err
-			}
+		owner, of, ok := splitName(key.name)
+		if s := (metric.Series{Owner: owner, Metric: of, Unit: key.unit, Source: key.source, Samples: samples(have)}); ok && len(s.Samples) > 0 {
 			out = append(out, s)
 		}
 	}

@@ -117,7 +117,8 @@ type session struct {
 	sending sync.Mutex
 	out     *gob.Encoder
 	running sync.WaitGroup
-	cancels sync.Map // context.CancelFunc by request ID
+	idle    chan func() // to the goroutines that wait for a job
+	cancels sync.Map    // context.CancelFunc by request ID
 }
 
 func (s *session) send(r reply) {
@@ -134,7 +135,7 @@ func serve(name, dir, journalDir string) error {
 	if err = errors.Join(err, file.Close()); err != nil {
 		return err
 	}
-	s := &session{out: gob.NewEncoder(conn)}
+	s := &session{out: gob.NewEncoder(conn), idle: make(chan func())}
 	go every(context.Background(), heartbeatEvery, func() { s.send(reply{ID: idHeartbeat}) })
 	e, err := openEngine(name, dir, false)
 	if err == nil {
@@ -155,6 +156,7 @@ func serve(name, dir, journalDir string) error {
 		switch q.Op {
 		case opClose:
 			cancelAll()
+			close(s.idle)
 			s.running.Wait()
 			e.close()
 			return nil
@@ -168,11 +170,25 @@ func serve(name, dir, journalDir string) error {
 	}
 }
 
+// run passes a job to an idle goroutine, or starts one. Goroutines are reused because growing a new stack costs more
+// than a small search.
+func (s *session) run(job func()) {
+	select {
+	case s.idle <- job:
+	default:
+		s.running.Go(func() {
+			for ok := true; ok; job, ok = <-s.idle {
+				job()
+			}
+		})
+	}
+}
+
 // start answers a request in the background.
 func (s *session) start(ctx context.Context, e engine, q *request) {
 	ctx, cancel := context.WithTimeout(ctx, queryLimit)
 	s.cancels.Store(q.ID, cancel)
-	s.running.Go(func() {
+	s.run(func() {
 		defer cancel()
 		defer s.cancels.Delete(q.ID)
 		r, err := e.handle(ctx, q)

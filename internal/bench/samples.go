@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"flag"
 	"io/fs"
 	"log/slog"
 	"math"
@@ -32,6 +33,11 @@ func samplesTakenIn(context.Context, bool) (ours, engine float64, err error) {
 		return 0, 0, err
 	}
 	defer os.RemoveAll(dir)
+	// The baseline runs in this process, with the settings that Mica's engines have.
+	storage.SetDedupInterval(time.Millisecond)
+	if err := cmp.Or(flag.Set("memory.allowedBytes", "256MiB"), flag.Set("loggerLevel", "WARN")); err != nil {
+		return 0, 0, err
+	}
 	m, db := telemetry.OpenMetrics(dir+"/ours", slog.New(slog.DiscardHandler)), storage.MustOpenStorage(dir+"/engine", storage.OpenOptions{})
 	defer m.Close()
 	defer db.MustClose()
