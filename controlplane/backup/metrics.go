@@ -15,11 +15,12 @@ func (*Service) Describe(to chan<- *prometheus.Desc) {
 	to <- lastGoodDesc
 }
 
-// Collect implements prometheus.Collector. Every server gives the values, once backups were turned on.
+// Collect implements prometheus.Collector. Every server gives the same values.
 func (s *Service) Collect(to chan<- prometheus.Metric) {
-	v := s.DB.Stale()
+	v, problems := s.DB.Stale(), 0
 	if p := Plan(v); p != nil {
-		to <- prometheus.MustNewConstMetric(problemsDesc, prometheus.GaugeValue, float64(len(p.Problems)))
-		to <- prometheus.MustNewConstMetric(lastGoodDesc, prometheus.GaugeValue, float64(max(LastGood(v).Unix(), 0)))
+		problems = len(p.Problems)
 	}
+	to <- prometheus.MustNewConstMetric(problemsDesc, prometheus.GaugeValue, float64(problems))
+	to <- prometheus.MustNewConstMetric(lastGoodDesc, prometheus.GaugeValue, float64(max(LastGood(v).Unix(), 0)))
 }

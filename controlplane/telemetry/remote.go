@@ -22,6 +22,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/metric"
 	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/internal/redirect"
 )
 
 const (
@@ -147,7 +148,7 @@ func (r *Remote) post(ctx context.Context, request []byte) (again bool, err erro
 		return false, err
 	}
 	req.Header = http.Header{"Content-Type": {"application/x-protobuf"}, "Content-Encoding": {"snappy"}, "X-Prometheus-Remote-Write-Version": {"0.1.0"}, "User-Agent": {"Mica"}}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := (&http.Client{CheckRedirect: redirect.KeepHTTPS}).Do(req)
 	if err != nil {
 		return true, err
 	}
