@@ -304,7 +304,7 @@ func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) ru
 		case balancing.Initial:
 			out.Unchecked = true
 		case balancing.Unhealthy:
-			out.Failing = !lifecycle.AwaitsHost(r, i) // a restore must not cost a group its instances
+			out.Failing = true
 		case balancing.Draining:
 			out.Draining = true
 		}

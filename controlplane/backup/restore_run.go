@@ -114,7 +114,7 @@ func (r *restorer) unchecked(tx *store.Tx) bool {
 
 // awaiting returns the instances that ran and have no host yet.
 func awaiting(r store.Reader) (out []*model.Instance) {
-	for b := range store.Boots.By(r, "waiting", "fenced") {
+	for b := range store.Boots.By(r, "waiting", "restored") {
 		if i := store.Instances.Get(r, b.Instance); i != nil && i.Epoch == b.Epoch && lifecycle.AwaitsHost(r, i) {
 			out = append(out, i)
 		}

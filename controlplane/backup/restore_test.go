@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/lifecycle"
@@ -37,6 +38,10 @@ func TestARestoreWaitsForEachZoneAndTerminatesNothing(t *testing.T) {
 		n.jump(time.Hour)
 		if p := n.Progress(); p.Done || p.InstancesLeft != 2 || !strings.Contains(strings.Join(p.Waiting, "\n"), "is not there") {
 			t.Errorf("without the disk the progress is %+v", p)
+		}
+		n.change(func(tx *store.Tx) error { _, err := lifecycle.Settle(tx, inB); return err }) // as the control loop does
+		if n.state(inB) != "pending" {
+			t.Errorf("an hour later the instance is %s", n.state(inB))
 		}
 		c.must(os.Rename(c.place("unmounted"), c.place("main")))
 		n.pass(time.Minute)
@@ -248,5 +253,31 @@ func TestADeletedVolumeIsRestoredAsACopy(t *testing.T) {
 			t.Errorf("the damaged backup was not skipped: %+v", out)
 		}
 		c.wantDisks(map[string][]byte{out.Volumes[0].Volume: want})
+	})
+}
+
+func TestAnInstanceThatCannotStartIsReportedAndItsVolumesLoad(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		instance, _, _ := c.addInstance(c.firstHost().ID)
+		c.on(Settings{})
+		c.stop()
+		n, _ := c.restored(c.source(), RestoreOptions{})
+		host := n.addHost(zoneA)
+		n.must(n.await(t.Context(), func(v store.View) (bool, error) { return len(awaiting(v)) == 0, nil }))
+		for epoch := int64(2); n.state(instance) == "running"; epoch++ { // it is tried ten times
+			if waiting := strings.Join(n.Progress().Waiting, ""); epoch == 3 && !strings.Contains(waiting, "no UEFI firmware") {
+				t.Errorf("after the first failure the restore waits for %q", waiting)
+			}
+			n.change(func(tx *store.Tx) error {
+				why := model.Reason{Code: "Server.InternalError", Message: "no UEFI firmware"}
+				return lifecycle.ReportBoot(tx, host, lifecycle.BootReport{Instance: instance, Epoch: epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
+			})
+		}
+		time.Sleep(2 * time.Second)
+		synctest.Wait()
+		n.wantDisks(c.disks)
+		if missing := strings.Join(n.Progress().Missing, ""); n.state(instance) != "stopped" || !strings.Contains(missing, "no UEFI firmware") {
+			t.Errorf("the instance is %s, and missing is %q", n.state(instance), missing)
+		}
 	})
 }

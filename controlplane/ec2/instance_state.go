@@ -182,7 +182,7 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 		switch {
 		case s == model.StateTerminated || s == model.StateShuttingDown:
 			return wrongState(i, "stopped")
-		case s == model.StatePending && lifecycle.Boot(c, i).IsFirst():
+		case s == model.StatePending && lifecycle.Boot(c, i).IsFirst() && !lifecycle.AwaitsHost(c, i):
 			return apierr.New("IncorrectInstanceState", "Instance '%s' cannot be stopped as it has never reached the 'running' state.", i.ID)
 		case val(in.Hibernate) && !i.Hibernation:
 			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation. Launch it with HibernationOptions.Configured.", i.ID)

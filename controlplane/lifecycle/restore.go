@@ -39,7 +39,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 	for _, b := range slices.Collect(store.Boots.By(tx, "instance", id)) {
 		end := *b
 		if end.Phase = model.PhaseReleased; b.Epoch == i.Epoch && runs {
-			end.Cause, end.Elsewhere = model.EndFenced, false
+			end.Cause, end.Elsewhere = model.EndRestored, false
 		}
 		if err := store.Boots.Put(tx, &end); err != nil {
 			return err
@@ -108,7 +108,7 @@ func ForgetHost(tx *store.Tx, id string) error {
 // AwaitsHost reports whether an instance ran when the backup was made, and has not been started since the restore.
 func AwaitsHost(r store.Reader, i *model.Instance) bool {
 	b := Boot(r, i)
-	return b != nil && i.Effective() == model.WantRunning && b.Phase == model.PhaseReleased && b.Cause == model.EndFenced && store.Hosts.Get(r, b.Host) == nil
+	return b != nil && i.Effective() == model.WantRunning && b.Cause == model.EndRestored
 }
 
 // RestoreHosts returns the hosts of a volume's zone that can restore it now.

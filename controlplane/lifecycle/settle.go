@@ -18,7 +18,7 @@ type verdict int
 
 const (
 	nothing     verdict = iota
-	recovered           // its host lost touch: Recover gives it the next boot
+	recovered           // its host lost touch: Recover or PlaceRestored gives it the next boot
 	elsewhere           // its host could not begin: PlaceAnew gives it the next boot
 	endedItself         // the guest shut down: stop or terminate, as its owner asked
 	crashed             // the guest died: stop, with the reason
@@ -53,7 +53,9 @@ var rules = []struct {
 		return s.i.Effective() == model.WantTerminated && !s.alive() && s.i.Terminated.IsZero()
 	}, letGo},
 	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndPoweroff }, endedItself},
-	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndFenced }, recovered},
+	{func(s situation) bool {
+		return s.ended() && (s.b.Cause == model.EndFenced || s.b.Cause == model.EndRestored)
+	}, recovered},
 	{func(s situation) bool { return s.ended() && s.b.Elsewhere }, elsewhere},
 	{func(s situation) bool { return s.ended() && s.b.Cause == model.EndFailed }, failed},
 	{func(s situation) bool { return s.ended() }, crashed},

@@ -160,7 +160,9 @@ const (
 	EndCrashed  EndCause = "crashed"  // QEMU died, or the guest's kernel did
 	EndFailed   EndCause = "failed"   // it never ran
 	EndFenced   EndCause = "fenced"   // its host lost touch; it is started again, elsewhere if need be
-	EndMoved    EndCause = "moved"    // another host has the guest, as the boot of a later epoch
+	// EndRestored: the guest ran when a backup was made, and the restored cloud has not yet found a host for it.
+	EndRestored EndCause = "restored"
+	EndMoved    EndCause = "moved" // another host has the guest, as the boot of a later epoch
 	// EndHost: its host went down, or is going down. It runs again when the host is back. A
 	// host that is going down starts nothing: a boot that it is given waits until it is back.
 	EndHost EndCause = "host"
@@ -340,7 +342,7 @@ func StateOf(i *Instance, b *Boot) State {
 	switch {
 	case b != nil && b.Phase < PhaseRunning && b.Restart.Why != "":
 		return StateRunning // as during a reboot
-	case b == nil || b.Phase < PhaseRunning || b.Elsewhere:
+	case b == nil || b.Phase < PhaseRunning || b.Elsewhere || b.Cause == EndRestored:
 		return StatePending
 	case b.Phase == PhaseRunning, b.Phase >= PhaseEnded && b.Cause == EndFenced:
 		return StateRunning // one that its host lost is about to run elsewhere: nobody stops it

@@ -190,6 +190,8 @@ var (
 				return "incoming"
 			case r.Phase >= model.PhaseEnded && r.Cause == model.EndFenced:
 				return "fenced"
+			case r.Cause == model.EndRestored:
+				return "restored"
 			}
 			return ""
 		}),
