@@ -307,3 +307,39 @@ func TestSettingsThatAreOmittedStay(t *testing.T) {
 		}
 	})
 }
+
+func TestABriefOutageIsNotAnnounced(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		c.on(Settings{})
+		c.must(os.Rename(c.place("main"), c.place("unmounted")))
+		c.jump(time.Minute)
+		if c.wantProblem("is not there"); len(Plan(c.db.Stale()).Problems) > 0 {
+			t.Error("the outage was announced at once")
+		}
+		if c.pass(settleTime); len(Plan(c.db.Stale()).Problems) == 0 {
+			t.Error("the outage was never announced")
+		}
+		c.must(os.Rename(c.place("unmounted"), c.place("main")))
+		if c.pass(time.Minute); len(Plan(c.db.Stale()).Problems) > 0 {
+			t.Errorf("the problems %q stay", Plan(c.db.Stale()).Problems)
+		}
+	})
+}
+
+func TestAnAccountsSnapshotDoesNotBuildOnDamage(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		volume := c.addVolume(c.firstHost().ID)
+		first := c.on(Settings{})
+		c.backUp()
+		c.flip("main", c.snapshotIn(first, volume).ID, "b/0000/0001")
+		_, err := c.Verify(t.Context(), first.ID)
+		wantError(t, err, "b/0000/0001 in the repository is damaged")
+		c.change(func(tx *store.Tx) error {
+			s, err := lifecycle.BeginSnapshot(tx, store.Volumes.Get(tx, volume), model.Snapshot{Owned: account})
+			if err == nil && s.Parent != "" {
+				t.Errorf("the snapshot builds on %s, which shares the damaged block", s.Parent)
+			}
+			return err
+		})
+	})
+}

@@ -42,7 +42,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 	}
 	use := &agentpb.UseRepository{Place: p.Place, Id: p.Repository, Owner: p.Owner, ReadOnly: p.Access == model.AccessTrial}
 	if p.Access == model.AccessWaiting {
-		use.FormerOwner = p.FormerOwner
+		use.Waiting, use.FormerOwner = true, p.FormerOwner
 	}
 	elsewhere := sync.OnceValue(func() bool { // going through all snapshots for every host would hold up the API
 		for x := range store.Snapshots.List(v) {

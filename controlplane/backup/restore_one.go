@@ -154,7 +154,7 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 	if ids.Valid(ids.Volume, id) {
 		x := held[id]
 		src.volumes = []*model.Volume{cmp.Or(store.Volumes.Get(src.then, id), &model.Volume{ID: id, Owned: x.Owned, SizeGiB: x.SizeGiB, Type: "gp3"})}
-	} else if src.instance = store.Instances.Get(src.then, id); src.instance != nil && store.Volumes.Get(src.then, src.instance.RootVolume) != nil {
+	} else if src.instance = store.Instances.Get(src.then, id); hasRoot(src.then, src.instance) {
 		src.volumes = append([]*model.Volume{store.Volumes.Get(src.then, src.instance.RootVolume)}, lifecycle.DataVolumes(src.then, src.instance)...)
 	} else {
 		return nil, "", nil
@@ -166,6 +166,10 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 		src.snapshots = append(src.snapshots, held[v.ID])
 	}
 	return src, "", nil
+}
+
+func hasRoot(r store.Reader, i *model.Instance) bool {
+	return i != nil && i.Effective() != model.WantTerminated && store.Volumes.Get(r, i.RootVolume) != nil
 }
 
 // stillThere refuses snapshots that have expired since they were read.

@@ -281,3 +281,19 @@ func TestAnInstanceThatCannotStartIsReportedAndItsVolumesLoad(t *testing.T) {
 		}
 	})
 }
+
+func TestARepositoryWithADamagedIDRestores(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		c.addVolume(c.firstHost().ID)
+		c.on(Settings{})
+		c.stop()
+		c.must(os.Truncate(c.place("main/mica-repository.json"), 5))
+		_, err := c.source().Plan(t.Context())
+		wantError(t, err, "into that file")
+		advice := err.Error()[strings.Index(err.Error(), "{") : strings.Index(err.Error(), "}")+1]
+		c.must(os.WriteFile(c.place("main/mica-repository.json"), []byte(advice), 0o600))
+		n, _ := c.restored(c.source(), RestoreOptions{})
+		n.addHost(zoneA)
+		n.wantDisks(c.disks)
+	})
+}

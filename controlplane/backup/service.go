@@ -77,7 +77,7 @@ func (s *Service) Run(ctx context.Context) {
 		{"restore", (&restorer{Service: s}).step, 5 * time.Second},
 		{"restore images", s.fetchImages, 5 * time.Second},
 		{"ownership", (&heir{Service: s}).step, time.Minute},
-		{"problems", s.announce, 30 * time.Second},
+		{"problems", (&announcer{Service: s}).step, 30 * time.Second},
 	} {
 		all.Go(func() { s.repeat(ctx, l) })
 	}

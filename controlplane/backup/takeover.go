@@ -42,7 +42,7 @@ func (r *heir) step(ctx context.Context) error {
 	trouble, access := "", p.Access
 	if found.Owner != p.Owner && (found.Owner != p.FormerOwner || originalRuns(p, statesOf(key, found.States))) {
 		trouble = fmt.Sprintf("another cloud still writes to %s, so this one makes no backups; stop that cloud and run `mica backup on %s --take-over`", p.Place, p.Place)
-	} else if time.Since(p.Restore.Begun) > takeOverAfter && p.Enabled {
+	} else if time.Since(p.Restore.Begun) > takeOverAfter {
 		if err := r.main(p).claim(ctx, found.Owner); err != nil {
 			return err
 		}

@@ -201,8 +201,8 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		case errors.Is(err, errKeyGone): // then nobody can read the others of the line either
 			gone, err = l.Deleted, s.maker.Discard(ctx, l)
 		}
-		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) {
-			err = nil // a newer list is on its way, or this is a trial restore
+		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
+			err = nil // a newer list is on its way, or a restored cloud may not delete yet
 		} else if err == nil {
 			s.mu.Lock()
 			s.collected[l.Id] = l

@@ -73,10 +73,19 @@ func openAt(ctx context.Context, place, id string, create bool) (*repository.Rep
 	if err != nil {
 		return nil, err
 	}
-	if id == "" && !create {
-		return repository.Existing(ctx, blobs)
+	if id != "" || create {
+		return repository.Open(ctx, blobs, id)
 	}
-	return repository.Open(ctx, blobs, id)
+	r, err := repository.Existing(ctx, blobs)
+	if _, damaged := errors.AsType[*repository.DamagedError](err); !damaged && !errors.Is(err, repository.ErrNotFound) {
+		return r, err
+	}
+	for _, err := range blobs.List(ctx, "mica-state") {
+		if err == nil { // a restore accepts any id
+			return nil, fmt.Errorf(`%s has backups, but its file mica-repository.json is missing or damaged; write {"format": 1, "id": "repo-repaired"} into that file`, place)
+		}
+	}
+	return nil, fmt.Errorf("%s has no backups; is the disk mounted?", place)
 }
 
 func inspect(ctx context.Context, r *repository.Repository, in *agentpb.RepositoryCall_Inspect, out *agentpb.RepositoryResult) (err error) {

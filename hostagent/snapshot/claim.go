@@ -21,6 +21,7 @@ type claim struct {
 	Place       string            `json:"place"`
 	ID          string            `json:"id"`
 	Owner       string            `json:"owner"`
+	Waiting     bool              `json:"waiting,omitempty"`
 	FormerOwner string            `json:"former_owner,omitempty"`
 	ReadOnly    bool              `json:"read_only,omitempty"`
 	Copied      []string          `json:"copied,omitempty"`
@@ -59,7 +60,7 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 	p.using.Lock()
 	defer p.using.Unlock()
 	old, _ := p.readClaim() // a damaged one is replaced
-	next := claim{Place: u.Place, ID: u.Id, Owner: u.Owner, FormerOwner: u.FormerOwner, ReadOnly: u.ReadOnly, Copied: old.Copied, Left: map[string]string{}}
+	next := claim{Place: u.Place, ID: u.Id, Owner: u.Owner, Waiting: u.Waiting, FormerOwner: u.FormerOwner, ReadOnly: u.ReadOnly, Copied: old.Copied, Left: map[string]string{}}
 	maps.Copy(next.Left, old.Left)
 	to, err := next.open(ctx)
 	if err != nil {
@@ -133,6 +134,9 @@ func (p *Place) settle(c claim, r *repository.Repository) error {
 	return nil
 }
 
+// ErrNotOwner says that a restored cloud cannot delete anything yet.
+var ErrNotOwner = errors.New("this cloud has not taken the repository over yet")
+
 // writable fails unless this host may add snapshots to the repository. With deleting it must also be allowed to remove
 // them, which a restored cloud is not until it has taken the repository over.
 func (p *Place) writable(ctx context.Context, r *repository.Repository, deleting bool) error {
@@ -144,8 +148,8 @@ func (p *Place) writable(ctx context.Context, r *repository.Repository, deleting
 		return fmt.Errorf("%w: this cloud is a trial restore", repository.ErrReadOnly)
 	case c.Owner == "":
 		return nil
-	case deleting:
-		return r.OwnedBy(ctx, c.Owner)
+	case c.Waiting && deleting:
+		return ErrNotOwner
 	}
 	return r.OwnedBy(ctx, c.Owner, c.FormerOwner, "")
 }

@@ -6781,9 +6781,11 @@ func (x *ReadVariables) GetInstanceId() string {
 type UseRepository struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
-	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"` // of the repository that must be at the place; the host creates none
-	// The host deletes only while the repository's owner is owner. It adds snapshots also while the owner is former_owner.
-	Owner         string `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`
+	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`       // of the repository that must be at the place; the host creates none
+	Owner string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"` // the host changes nothing while the repository has another owner
+	// waiting is set in a restored cloud that has not taken the repository over from former_owner. The host adds
+	// snapshots, and deletes none.
+	Waiting       bool   `protobuf:"varint,6,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	FormerOwner   string `protobuf:"bytes,4,opt,name=former_owner,json=formerOwner,proto3" json:"former_owner,omitempty"`
 	ReadOnly      bool   `protobuf:"varint,5,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -6839,6 +6841,13 @@ func (x *UseRepository) GetOwner() string {
 		return x.Owner
 	}
 	return ""
+}
+
+func (x *UseRepository) GetWaiting() bool {
+	if x != nil {
+		return x.Waiting
+	}
+	return false
 }
 
 func (x *UseRepository) GetFormerOwner() string {
@@ -10898,11 +10907,12 @@ const file_agent_proto_rawDesc = "" +
 	"\bDiagnose\"1\n" +
 	"\rReadVariables\x12 \n" +
 	"\vinstance_id\x18\xae\x03 \x01(\tR\n" +
-	"instanceId\"\x8b\x01\n" +
+	"instanceId\"\xa5\x01\n" +
 	"\rUseRepository\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\tR\x05owner\x12!\n" +
+	"\x05owner\x18\x03 \x01(\tR\x05owner\x12\x18\n" +
+	"\awaiting\x18\x06 \x01(\bR\awaiting\x12!\n" +
 	"\fformer_owner\x18\x04 \x01(\tR\vformerOwner\x12\x1b\n" +
 	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\x9e\x01\n" +
 	"\x0eRepositoryUsed\x12\x16\n" +
