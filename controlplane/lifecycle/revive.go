@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/micacloud/mica/controlplane/model"
@@ -70,14 +71,21 @@ func volumesOn(r store.Reader, host string) (out []*model.Volume) {
 	return out
 }
 
-// lastElsewhere returns a volume's newest snapshot that a host besides one reaches, or nil.
-func lastElsewhere(r store.Reader, v *model.Volume, host string) (last *model.Snapshot) {
+// lastElsewhere returns a volume's newest snapshot that a host besides one reaches, or nil. A backup's snapshot that is
+// not read back yet is the last choice, because the instance's other volumes may lack that moment.
+func lastElsewhere(r store.Reader, v *model.Volume, host string) *model.Snapshot {
+	var last, unfinished *model.Snapshot
 	for s := range store.Snapshots.By(r, "volume", v.ID) {
-		if s.Usable() && (last == nil || s.Created.After(last.Created)) && reaches(r, s.Repository, host) != "" {
+		if !s.Usable() || reaches(r, s.Repository, host) == "" {
+			continue
+		}
+		if b := store.Backups.Get(r, s.Backup); b != nil && b.Open() && s.Verified.IsZero() {
+			unfinished = s
+		} else if last == nil || s.Created.After(last.Created) {
 			last = s
 		}
 	}
-	return last
+	return cmp.Or(last, unfinished)
 }
 
 // reviveVolume makes a volume one that begins as a snapshot, and has no file yet. Leftovers are the hosts that must

@@ -29,9 +29,14 @@ func TestRevive(t *testing.T) {
 		model.Snapshot{ID: "old", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now},
 		model.Snapshot{ID: "new", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now.Add(1)},
 		model.Snapshot{ID: "failed", Volume: "vol-ran", State: model.SnapshotError, Repository: "repo-1", Created: now.Add(2)},
+		model.Snapshot{ID: "damaged", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now.Add(3), Damage: "a block is gone"},
+		model.Snapshot{ID: "unfinished", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now.Add(4), Backup: "backup-1"},
 		model.Snapshot{ID: "off", Volume: "vol-off", State: model.SnapshotCompleted, Repository: "repo-1"},
 		model.Snapshot{ID: "there", Volume: "vol-gone", State: model.SnapshotCompleted, Repository: "repo-of-host-1"},
 	)
+	w.update(func(tx *store.Tx) error {
+		return store.Backups.Put(tx, &model.Backup{ID: "backup-1", State: model.BackupRunning})
+	})
 	w.hostUp("host-1", false)
 	w.update(func(tx *store.Tx) error {
 		if _, err := Revive(tx, "host-1", schedule.Policy{}); err != nil {
