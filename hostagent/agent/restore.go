@@ -3,8 +3,6 @@ package agent
 import (
 	"context"
 	"errors"
-	"os"
-	"path/filepath"
 
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/blocks"
@@ -12,8 +10,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// restoreCache is for the blocks of a snapshot that a volume is filled with: each is read once.
-const restoreCache = 16 << 20
+// restoreCache holds the blocks that are read ahead while a whole snapshot is read.
+const restoreCache = 64 << 20
 
 // fromSnapshot makes the file of a volume that is made of a snapshot, if it is not there. Where the volume may not be used before
 // all of it is here, that takes as long as the snapshot is large, and is boot.ErrNotYet until then.
@@ -46,29 +44,12 @@ func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imag
 	if err != nil {
 		return err
 	}
-	disk, err := line.Disk(ctx, want.Snapshot, repository.NewCache(restoreCache))
-	if err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp("", "mica-snapshot-")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	socket := filepath.Join(dir, "nbd")
-	l, err := blocks.Listen(socket)
-	if err != nil {
-		return err
-	}
-	serving, stop := context.WithCancel(ctx)
-	server, ended := &blocks.Server{Log: s.a.cfg.Log, Open: func(context.Context, string) (blocks.Disk, error) { return disk, nil }}, make(chan error, 1)
-	go func() { ended <- server.Run(serving, l) }()
 	spec, err := s.a.unlocked(ctx, want)
-	if err == nil {
-		spec.URL = "nbd+unix:///" + want.Snapshot + "?socket=" + socket
-		err = into.Create(ctx, spec)
+	if err != nil {
+		return err
 	}
-	stop()
-	<-ended
-	return err
+	return blocks.Restore(ctx, s.a.cfg.Log, line, want.Snapshot, func(url string) error {
+		spec.URL = url
+		return into.Create(ctx, spec)
+	})
 }

@@ -21,14 +21,13 @@ type disk struct {
 	mu      sync.Mutex
 	what    Disk
 	from    *repository.Disk
-	away    string // why reads wait at present
-	damaged string // the last damage that was found
-	last    int64  // where the last read ended
-	ahead   int64  // up to where blocks were read ahead of it
+	end     context.CancelFunc // ends the reads of from
+	away    string             // why reads wait at present
+	damaged string             // the last damage that was found
 }
 
 func newDisk(log *slog.Logger) *disk {
-	return &disk{log: log, sockets: map[string]context.CancelFunc{}}
+	return &disk{log: log, sockets: map[string]context.CancelFunc{}, end: func() {}}
 }
 
 // is reports whether the disk is of the same snapshot, read in the same place.
@@ -40,10 +39,20 @@ func (d *disk) is(want Disk) bool {
 	return reflect.DeepEqual(have, want)
 }
 
-func (d *disk) set(what Disk, from *repository.Disk) {
+// set replaces the snapshot that is served. Reads of the previous one end, and are tried again.
+func (d *disk) set(what Disk, from *repository.Disk, end context.CancelFunc) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.what, d.from = what, from
+	d.end()
+	d.what, d.from, d.end = what, from, end
+}
+
+// close stops serving the disk.
+func (d *disk) close() {
+	d.leave(nil)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.end()
 }
 
 // leave stops serving at all sockets but some.
@@ -88,6 +97,9 @@ func (d *disk) try(ctx context.Context, read func(*repository.Disk) error) error
 			d.mu.Unlock()
 			return err
 		}
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
 		d.mu.Lock()
 		first := d.away == ""
 		d.away = "what is not here yet of the snapshot " + d.what.Snapshot + " cannot be read: " + err.Error()
@@ -114,7 +126,6 @@ func (r reader) Size() int64 { return r.source().Size() }
 
 // ReadAt implements blocks.Disk.
 func (r reader) ReadAt(p []byte, off int64) (n int, err error) {
-	r.readAhead(off, off+int64(len(p)))
 	err = r.try(r.ctx, func(from *repository.Disk) error {
 		n, err = from.ReadAt(p, off)
 		if n == len(p) {
@@ -132,31 +143,4 @@ func (r reader) Extents(off, length int64) (out []repository.Extent, err error) 
 		return err
 	})
 	return out, err
-}
-
-// aheadBlocks are read before they are asked for, where a disk is read from one end to the other: QEMU brings a volume over
-// piece by piece, and waits for each.
-const aheadBlocks = 4
-
-func (r reader) readAhead(off, end int64) {
-	d := r.disk
-	d.mu.Lock()
-	from, follows := d.from, off >= d.last && off <= d.last+repository.BlockSize
-	begin := max(d.ahead, end)
-	if !follows {
-		begin = end
-	}
-	to := min(end+aheadBlocks*repository.BlockSize, from.Size())
-	if d.last = end; follows {
-		d.ahead = max(begin, to)
-	} else {
-		d.ahead = end
-	}
-	d.mu.Unlock()
-	if !follows {
-		return
-	}
-	for at := (begin + repository.BlockSize - 1) / repository.BlockSize * repository.BlockSize; at < to; at += repository.BlockSize {
-		go func() { _, _ = from.ReadAt(make([]byte, 1), at) }() // which leaves the block in the cache
-	}
 }

@@ -140,15 +140,22 @@ func (s *Server) serve(ctx context.Context, want Disk) (problem string, err erro
 	defer s.mu.Unlock()
 	d := s.disks[want.Name]
 	if d == nil || !d.is(want) {
-		from, err := s.open(ctx, want)
+		// A read that fails is reported and tried again by disk.try, for as long as it takes.
+		reading, end := context.WithCancel(repository.WithShortRetries(ctx))
+		late := time.AfterFunc(answerLimit/2, end)
+		from, err := s.open(reading, want)
+		if !late.Stop() && err == nil {
+			err = context.DeadlineExceeded
+		}
 		if err != nil {
+			end()
 			return "", err
 		}
 		if d == nil {
 			d = newDisk(s.Log)
 			s.disks[want.Name] = d
 		}
-		d.set(want, from)
+		d.set(want, from, end)
 	}
 	for _, path := range want.Sockets {
 		if err := s.listen(ctx, d, path, slices.Contains(want.Open, path)); err != nil {
@@ -161,8 +168,6 @@ func (s *Server) serve(ctx context.Context, want Disk) (problem string, err erro
 
 // open opens a snapshot in its repository, which is not to be another one by now.
 func (s *Server) open(ctx context.Context, want Disk) (*repository.Disk, error) {
-	ctx, cancel := context.WithTimeout(ctx, answerLimit/2)
-	defer cancel()
 	r := s.repositories[want.Location+" "+want.Repository]
 	if r == nil {
 		blobs, err := repository.At(want.Location)
@@ -211,7 +216,7 @@ func (s *Server) drop(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if d := s.disks[name]; d != nil {
-		d.leave(nil)
+		d.close()
 		delete(s.disks, name)
 	}
 }

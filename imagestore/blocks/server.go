@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"slices"
 	"sync"
 
 	"github.com/micacloud/mica/imagestore/repository"
@@ -244,6 +245,9 @@ func (c *conn) answer(d Disk, flags, typ uint16, handle uint64, off int64, n uin
 	}
 }
 
+// replyBuffers are reused because a restore would otherwise allocate as many bytes as the disk has.
+var replyBuffers = sync.Pool{New: func() any { return new([]byte) }}
+
 func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	if c.structured { // who brings over all of a disk reads what is zero, too
 		if e, err := d.Extents(off, int64(n)); err == nil && len(e) == 1 && e[0].Zero && e[0].Len == int64(n) {
@@ -259,7 +263,10 @@ func (c *conn) read(d Disk, handle uint64, off int64, n uint32) {
 	if c.structured {
 		head = 28
 	}
-	b := make([]byte, head+int(n))
+	buf := replyBuffers.Get().(*[]byte)
+	defer replyBuffers.Put(buf)
+	*buf = slices.Grow((*buf)[:0], head+int(n))
+	b := (*buf)[:head+int(n)]
 	if k, err := d.ReadAt(b[head:], off); k < int(n) {
 		c.log.Error("a guest cannot read a snapshot", "at", off, "err", err)
 		c.fail(handle, eio)

@@ -7,18 +7,31 @@ import (
 	"fmt"
 	"io"
 	"iter"
-	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+	"golang.org/x/sync/errgroup"
 )
 
-// Bucket is a place in an S3-compatible store.
+// bucketRequests is the most requests that bulk work keeps in flight. At 50 ms each they move 1.25 GiB of blocks a second.
+const bucketRequests = 128
+
+// Bucket is a place in an S3-compatible store. It retries failed requests: see retry.go.
 type Bucket struct {
-	client *minio.Client
+	client    *minio.Client // makes one attempt for each call
+	objects   *minio.Client // for large objects, whose parts only the client can retry
+	host      string
+	options   minio.Options // of client
+	transport *transport
+	timing    timing
+	answered  atomic.Bool // the store has accepted a request, so its address and the keys were right
+
 	bucket string
 	prefix string // empty, or ending in /
 	url    string
@@ -49,29 +62,47 @@ func NewBucket(location string) (*Bucket, error) {
 	if err != nil || e.Scheme != "http" && e.Scheme != "https" || e.Host == "" || strings.Trim(e.Path, "/") != "" {
 		return nil, fmt.Errorf("%q: an endpoint is such as https://s3.example.org", endpoint)
 	}
-	c, err := minio.New(e.Host, &minio.Options{
-		Secure: e.Scheme == "https", Region: q.Get("region"), MaxRetries: 4,
-		Creds: credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}}),
-	})
-	if err != nil {
+	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location}
+	if b.prefix != "" {
+		b.prefix += "/"
+	}
+	if err := b.makeClients(e.Scheme == "https", q.Get("region")); err != nil {
 		return nil, fmt.Errorf("%s: %w", location, err)
 	}
-	prefix := strings.Trim(u.Path, "/")
-	if prefix != "" {
-		prefix += "/"
+	return b, nil
+}
+
+func (b *Bucket) makeClients(secure bool, region string) error {
+	t, err := minio.DefaultTransport(secure)
+	if err != nil {
+		return err
 	}
-	return &Bucket{client: c, bucket: u.Host, prefix: prefix, url: location}, nil
+	t.MaxIdleConnsPerHost, t.MaxIdleConns = 2*bucketRequests, 2*bucketRequests
+	b.transport = &transport{RoundTripper: t}
+	b.options = minio.Options{
+		Secure: secure, Region: region, MaxRetries: 1, Transport: b.transport,
+		Creds: credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}}),
+	}
+	if b.client, err = minio.New(b.host, &b.options); err != nil {
+		return err
+	}
+	retrying := b.options
+	retrying.MaxRetries = 4
+	b.objects, err = minio.New(b.host, &retrying)
+	return err
 }
 
 // String is the bucket's URL, which has no keys.
 func (b *Bucket) String() string { return b.url }
+
+func (b *Bucket) requests() int { return bucketRequests }
 
 // Put writes an object. There is none until all of it is there.
 func (b *Bucket) Put(ctx context.Context, name string, p []byte) error {
 	return b.put(ctx, name, p, minio.PutObjectOptions{DisableMultipart: true})
 }
 
-// Create writes an object unless there is one. Of stores that know no conditions the last writer's stays.
+// Create writes an object unless it exists. In a store without conditional writes the last writer wins.
 func (b *Bucket) Create(ctx context.Context, name string, p []byte) error {
 	if _, err := b.Get(ctx, name); !errors.Is(err, ErrNotFound) {
 		return err
@@ -79,95 +110,143 @@ func (b *Bucket) Create(ctx context.Context, name string, p []byte) error {
 	o := minio.PutObjectOptions{DisableMultipart: true}
 	o.SetMatchETagExcept("*")
 	err := b.put(ctx, name, p, o)
-	if minio.ToErrorResponse(errors.Unwrap(err)).StatusCode == http.StatusPreconditionFailed {
+	switch response(err).StatusCode {
+	case http.StatusPreconditionFailed:
 		return nil
+	case http.StatusNotImplemented, http.StatusBadRequest: // the store rejects the condition, as Backblaze B2 does
+		return b.Put(ctx, name, p)
 	}
 	return err
 }
 
 func (b *Bucket) put(ctx context.Context, name string, p []byte, o minio.PutObjectOptions) error {
-	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, bytes.NewReader(p), int64(len(p)), o)
-	return b.failed(err)
+	return b.retry(ctx, func(ctx context.Context) error {
+		ctx, done := withGrace(ctx)
+		defer done()
+		_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, bytes.NewReader(p), int64(len(p)), o)
+		return err
+	})
+}
+
+// writeGrace is how long a canceled write still waits for its answer. A store completes a request that it has
+// received even if the client hangs up, and the object would then appear after Remove has listed the folder.
+const writeGrace = 5 * time.Second
+
+// withGrace returns a context that ends at the deadline of ctx, or writeGrace after ctx is canceled.
+func withGrace(ctx context.Context) (context.Context, func()) {
+	late, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		if errors.Is(ctx.Err(), context.Canceled) {
+			select {
+			case <-late.Done():
+			case <-time.After(writeGrace):
+			}
+		}
+		cancel(ctx.Err())
+	})
+	return late, func() { stop(); cancel(nil) }
 }
 
 // Get reads an object.
 func (b *Bucket) Get(ctx context.Context, name string) ([]byte, error) {
-	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
-	if err != nil {
-		return nil, b.failed(err)
-	}
-	defer func() { _ = o.Close() }()
-	p, err := io.ReadAll(o)
-	return p, b.failed(err)
+	return b.read(ctx, name, nil, false)
 }
 
-// Delete removes an object.
-func (b *Bucket) Delete(ctx context.Context, name string) error {
-	err := b.failed(b.client.RemoveObject(ctx, b.bucket, b.prefix+name, minio.RemoveObjectOptions{}))
-	if errors.Is(err, ErrNotFound) {
-		return nil
+func (b *Bucket) read(ctx context.Context, name string, buf []byte, _ bool) (p []byte, err error) {
+	err = b.retry(ctx, func(ctx context.Context) error {
+		body, info, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
+		if err != nil {
+			return err
+		}
+		defer func() { _ = body.Close() }()
+		if info.Size < 0 || info.Size > int64(cap(buf)) {
+			p, err = io.ReadAll(body)
+			return err
+		}
+		p = buf[:info.Size]
+		_, err = io.ReadFull(body, p)
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
-	return err
+	return p, nil
 }
 
 // List yields the objects in a folder.
 func (b *Bucket) List(ctx context.Context, folder string) iter.Seq2[string, error] {
+	return b.list(ctx, folder+"/", "", 0)
+}
+
+// list yields the names that begin with prefix, and with a delimiter the folders too. A page that fails is
+// requested again, so no name is repeated or left out. A pageSize of 0 leaves the size to the store.
+func (b *Bucket) list(ctx context.Context, prefix, delimiter string, pageSize int) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel() // the client lists ahead until then
-		for o := range b.client.ListObjects(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix + folder + "/", Recursive: true}) {
-			if !yield(strings.TrimPrefix(o.Key, b.prefix), b.failed(o.Err)) || o.Err != nil {
+		for page := (minio.ListBucketV2Result{IsTruncated: true}); page.IsTruncated; {
+			token := page.NextContinuationToken
+			err := b.retry(ctx, func(ctx context.Context) error {
+				pager, err := b.pager(ctx)
+				if err == nil {
+					page, err = pager.ListObjectsV2(b.bucket, b.prefix+prefix, "", token, delimiter, pageSize)
+				}
+				return err
+			})
+			if err != nil {
+				yield("", err)
 				return
+			}
+			for _, folder := range page.CommonPrefixes {
+				page.Contents = append(page.Contents, minio.ObjectInfo{Key: folder.Prefix})
+			}
+			for _, o := range page.Contents {
+				if !yield(strings.TrimPrefix(o.Key, b.prefix), nil) {
+					return
+				}
 			}
 		}
 	}
+}
+
+// pager returns a client whose requests end with ctx. The only call that lists a single page takes no context.
+func (b *Bucket) pager(ctx context.Context) (_ *minio.Core, err error) {
+	o := b.options
+	o.Transport = boundTransport{ctx, b.transport}
+	if o.Region, err = b.client.GetBucketLocation(ctx, b.bucket); err != nil { // cached after the first call
+		return nil, err
+	}
+	return minio.NewCore(b.host, &o)
 }
 
 // Folders returns the snapshots' folders.
 func (b *Bucket) Folders(ctx context.Context) ([]string, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var out []string
-	for o := range b.client.ListObjects(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix}) {
-		if o.Err != nil {
-			return nil, b.failed(o.Err)
+	var folders []string
+	for name, err := range b.list(ctx, "", "/", 0) {
+		if err != nil {
+			return nil, err
 		}
-		name, ok := strings.CutSuffix(strings.TrimPrefix(o.Key, b.prefix), "/")
-		if !ok || name == "" {
-			continue
-		}
-		// Stores that keep real folders, such as SeaweedFS, still list one whose objects are gone.
-		for object, err := range b.List(ctx, name) {
-			if err != nil {
-				return nil, err
-			}
-			if !strings.HasSuffix(object, "/") {
-				out = append(out, name)
-				break
-			}
+		if name, ok := strings.CutSuffix(name, "/"); ok && name != "" {
+			folders = append(folders, name)
 		}
 	}
-	return out, nil
+	// Stores that keep real folders, such as SeaweedFS, still list a folder whose objects are gone.
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(bucketRequests)
+	for i, folder := range folders {
+		g.Go(func() error {
+			for name, err := range b.list(ctx, folder+"/", "", 10) {
+				if err != nil || !strings.HasSuffix(name, "/") {
+					return err
+				}
+			}
+			folders[i] = ""
+			return nil
+		})
+	}
+	if err := g.Wait(); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(folders, func(name string) bool { return name == "" }), nil
 }
 
 // Sync does nothing: an object that was answered for lasts.
 func (b *Bucket) Sync(context.Context) error { return nil }
-
-func (b *Bucket) failed(err error) error {
-	if err == nil {
-		return nil
-	}
-	r := minio.ToErrorResponse(err)
-	var network net.Error
-	switch {
-	case r.Code == "NoSuchKey":
-		return ErrNotFound
-	case r.Code == "NoSuchBucket":
-		return fmt.Errorf("%w: there is no bucket %s", ErrAbsent, b.bucket)
-	case r.StatusCode == http.StatusInsufficientStorage, r.Code == "XMinioStorageFull", r.Code == "QuotaExceeded", r.Code == "XMinioAdminBucketQuotaExceeded":
-		return fmt.Errorf("%w: %s: %s", ErrFull, b.url, r.Message)
-	case errors.As(err, &network):
-		return fmt.Errorf("%w: %w", ErrAbsent, err)
-	}
-	return fmt.Errorf("%s: %w", b.url, err)
-}

@@ -2,11 +2,10 @@ package repository
 
 import (
 	"context"
-	"errors"
-	"fmt"
+	"maps"
+	"slices"
+	"sync"
 	"sync/atomic"
-
-	"golang.org/x/sync/errgroup"
 )
 
 // Check says how much of a snapshot to read back.
@@ -21,29 +20,30 @@ type Check struct {
 
 // Checked is the result of a check that found no damage.
 type Checked struct {
-	Read    int64 // bytes that were read from the repository
+	Read    int64 // stored bytes of the blocks and files that were read
 	Skipped int64 // blocks that exist and were not read
 }
 
 // Check reads a snapshot back: its manifest, its files and its blocks. A part that is missing or altered is a
-// DamagedError. Any other error says nothing about the snapshot.
+// DamagedError. Any other error says nothing about the snapshot. A folder is read from its disk and not from the
+// page cache. The hashes of blocks are not checked, because a restore does not need them.
 func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
-	m, err := l.Manifest(ctx, c.Snapshot)
-	if errors.Is(err, ErrNotFound) {
-		if err = l.Reach(ctx); err == nil {
-			err = &DamagedError{c.Snapshot + "/manifest", ErrNotFound}
-		}
-	}
+	uncached := *l
+	uncached.uncached = true
+	k := &checker{Line: &uncached, what: c}
+	m, err := k.manifest(ctx, c.Snapshot, true)
 	if err != nil {
 		return Checked{}, err
 	}
+	k.m = m
+	var files []string
 	for _, name := range m.Files {
-		if _, err := l.part(ctx, fileName(c.Snapshot, name)); err != nil {
-			return Checked{}, err
-		}
+		files = append(files, fileName(c.Snapshot, name))
 	}
-	k := &checker{Line: l, what: c, m: m}
-	if c.Base != "" {
+	if err := each(ctx, k.window, files, k.authenticate); err != nil {
+		return Checked{}, err
+	}
+	if c.Base != "" && !c.Quick {
 		k.base, _ = l.Manifest(ctx, c.Base) // without it every block is read
 	}
 	for p := range m.pieces() {
@@ -90,22 +90,28 @@ func (k *checker) checkPiece(ctx context.Context, p int64) error {
 			read = append(read, name)
 		}
 	}
-	for owner, names := range listed {
-		absent, err := k.unlisted(ctx, fmt.Sprintf("%s/b/%04x", owner, p), names)
-		if err != nil {
-			return err
-		}
-		k.skipped += int64(len(names) - len(absent))
+	var mu sync.Mutex
+	err = each(ctx, k.window, slices.Collect(maps.Keys(listed)), func(ctx context.Context, owner string) error {
+		absent, err := k.unlisted(ctx, blockFolder(owner, p), listed[owner])
+		mu.Lock()
+		defer mu.Unlock()
+		k.skipped += int64(len(listed[owner]) - len(absent))
 		read = append(read, absent...) // reading tells a missing block from a repository that was unmounted
+		return err
+	})
+	if err != nil {
+		return err
 	}
-	return k.readBlocks(ctx, read)
+	return each(ctx, k.window, read, k.authenticate)
 }
 
-// unlisted returns the names that a folder lacks.
+// unlisted returns the names that a folder's listing lacks.
 func (k *checker) unlisted(ctx context.Context, folder string, names []string) (absent []string, err error) {
 	have := map[string]bool{}
 	for name, err := range k.blobs.List(ctx, folder) {
-		if err != nil {
+		if unreadable(err) != nil { // the directory may be damaged: reading its blocks will show that
+			break
+		} else if err != nil {
 			return nil, err
 		}
 		have[name] = true
@@ -118,21 +124,11 @@ func (k *checker) unlisted(ctx context.Context, folder string, names []string) (
 	return absent, nil
 }
 
-func (k *checker) readBlocks(ctx context.Context, names []string) error {
-	g, reading := errgroup.WithContext(ctx)
-	g.SetLimit(writers)
-	for _, name := range names {
-		if reading.Err() != nil {
-			break
-		}
-		g.Go(func() error {
-			b, err := k.part(reading, name)
-			k.read.Add(int64(len(b)))
-			return err
-		})
-	}
-	if err := g.Wait(); err != nil {
-		return err
-	}
-	return ctx.Err()
+// authenticate reads a blob and proves that it is as it was written. That needs no decompression.
+func (k *checker) authenticate(ctx context.Context, name string) error {
+	buf := newBuffer()
+	defer buf.free()
+	z, err := k.decrypt(ctx, name, buf[:], true)
+	k.read.Add(int64(k.sealedSize(z)))
+	return err
 }

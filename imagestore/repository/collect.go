@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"sync"
 )
 
 // ErrStale says that an heir is not there: the list of heirs is older than what was collected since.
@@ -18,20 +20,12 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 	if err := valid(snapshot); err != nil {
 		return false, err
 	}
-	if err := l.Reach(ctx); err != nil {
+	if err := l.reach(ctx); err != nil {
 		return false, err
 	}
-	refer := map[string]*Manifest{}
-	for _, h := range heirs {
-		m, err := l.Manifest(ctx, h)
-		if errors.Is(err, ErrNotFound) {
-			return false, fmt.Errorf("%s: %w", h, ErrStale)
-		} else if err != nil {
-			return false, err
-		}
-		if h != snapshot && slices.Contains(m.Owners, snapshot) {
-			refer[h] = m
-		}
+	refer, err := l.referrers(ctx, snapshot, heirs)
+	if err != nil {
+		return false, err
 	}
 	if len(refer) == 0 {
 		return true, l.Remove(ctx, snapshot)
@@ -44,43 +38,58 @@ func (l *Line) Collect(ctx context.Context, snapshot string, heirs []string) (go
 		pieces = max(pieces, m.pieces())
 	}
 	for p := range pieces {
-		keep := map[string]bool{}
-		for h, m := range refer {
-			x, err := l.piece(ctx, h, m, p)
-			if err != nil {
-				return false, err
-			}
-			me := slices.Index(x.owners, snapshot) + 1
-			for i, o := range x.owner {
-				if me > 0 && int(o) == me {
-					keep[blockName(snapshot, p, int64(i))] = true
-				}
-			}
-		}
-		if err := l.keep(ctx, fmt.Sprintf("%s/b/%04x", snapshot, p), keep); err != nil {
-			return false, err
-		}
-	}
-	for name, err := range l.blobs.List(ctx, snapshot+"/p") {
+		keep, err := l.referredBlocks(ctx, snapshot, refer, p)
 		if err == nil {
-			err = l.blobs.Delete(ctx, name)
+			err = l.deleteFolder(ctx, blockFolder(snapshot, p), keep)
 		}
 		if err != nil {
 			return false, err
 		}
 	}
-	return false, nil
+	// The hashes stay, because the heirs' next snapshots compare with them.
+	for _, folder := range []string{"/p", "/f"} {
+		if err := l.deleteFolder(ctx, snapshot+folder, nil); err != nil {
+			return false, err
+		}
+	}
+	return false, l.tidy(ctx, snapshot)
 }
 
-// keep deletes all else in a folder.
-func (l *Line) keep(ctx context.Context, folder string, keep map[string]bool) error {
-	for name, err := range l.blobs.List(ctx, folder) {
-		if err == nil && !keep[name] {
-			err = l.blobs.Delete(ctx, name)
+// referrers returns the manifests of the heirs that refer to blocks of a snapshot.
+func (l *Line) referrers(ctx context.Context, snapshot string, heirs []string) (map[string]*Manifest, error) {
+	var mu sync.Mutex
+	refer := map[string]*Manifest{}
+	return refer, each(ctx, l.window, heirs, func(ctx context.Context, heir string) error {
+		m, err := l.Manifest(ctx, heir)
+		if errors.Is(err, ErrNotFound) {
+			return fmt.Errorf("%s: %w", heir, ErrStale)
 		}
+		if err == nil && heir != snapshot && slices.Contains(m.Owners, snapshot) {
+			mu.Lock()
+			defer mu.Unlock()
+			refer[heir] = m
+		}
+		return err
+	})
+}
+
+// referredBlocks returns the names of the snapshot's blocks in piece p that any of the manifests refers to.
+func (l *Line) referredBlocks(ctx context.Context, snapshot string, refer map[string]*Manifest, p int64) (map[string]bool, error) {
+	var mu sync.Mutex
+	keep := map[string]bool{}
+	return keep, each(ctx, l.window, slices.Collect(maps.Keys(refer)), func(ctx context.Context, heir string) error {
+		x, err := l.piece(ctx, heir, refer[heir], p)
 		if err != nil {
 			return err
 		}
-	}
-	return nil
+		number := slices.Index(x.owners, snapshot) + 1
+		mu.Lock()
+		defer mu.Unlock()
+		for i, o := range x.owner {
+			if number > 0 && int(o) == number {
+				keep[blockName(snapshot, p, int64(i))] = true
+			}
+		}
+		return nil
+	})
 }

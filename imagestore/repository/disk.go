@@ -1,119 +1,77 @@
 package repository
 
 import (
-	"container/list"
 	"context"
 	"io"
 	"sync"
 )
 
-// Cache keeps what was read last of snapshots: blocks, and pieces of manifests. Disks share one.
-type Cache struct {
-	max int64
-
-	mu      sync.Mutex
-	entries map[string]*list.Element
-	recent  list.List // the last used in front
-	bytes   int64
-}
-
-// NewCache returns one for so many bytes. A block that is read is kept in any case.
-func NewCache(bytes int64) *Cache { return &Cache{max: bytes, entries: map[string]*list.Element{}} }
-
-type cached struct {
-	name  string
-	once  sync.Once // whoever comes first reads it, the others wait
-	value any
-	err   error
-	bytes int64
-}
-
-// get returns what a name stands for, by load unless it is there. Failures are not kept.
-func (c *Cache) get(name string, load func() (value any, bytes int64, err error)) (any, error) {
-	c.mu.Lock()
-	e := c.entries[name]
-	if e == nil {
-		e = c.recent.PushFront(&cached{name: name})
-		c.entries[name] = e
-	} else {
-		c.recent.MoveToFront(e)
-	}
-	x := e.Value.(*cached)
-	c.mu.Unlock()
-	x.once.Do(func() {
-		value, bytes, err := load()
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		x.value, x.err = value, err
-		if c.entries[name] != e { // others took its place meanwhile
-			return
-		}
-		if err != nil {
-			c.drop(e)
-			return
-		}
-		x.bytes = bytes
-		c.bytes += bytes
-		for c.bytes > c.max && c.recent.Back() != e {
-			c.drop(c.recent.Back())
-		}
-	})
-	return x.value, x.err
-}
-
-func (c *Cache) drop(e *list.Element) {
-	x := e.Value.(*cached)
-	if c.entries[x.name] == e {
-		c.recent.Remove(e)
-		delete(c.entries, x.name)
-		c.bytes -= x.bytes
-	}
-}
-
-// Disk reads a snapshot.
+// Disk reads a snapshot. It reads ahead of sequential reads.
 type Disk struct {
+	ctx      context.Context // of all reads, as io.ReaderAt takes none
 	line     *Line
 	cache    *Cache
 	snapshot string
 	m        *Manifest
+
+	mu      sync.Mutex
+	streams []*stream // the last used in front
 }
 
-// Disk opens a snapshot. What is read is checked, and a part that is damaged is a DamagedError.
+// Disk opens a snapshot, which can be read until ctx ends. Each part that is read is authenticated, and a damaged
+// part is a DamagedError.
 func (l *Line) Disk(ctx context.Context, snapshot string, cache *Cache) (*Disk, error) {
 	m, err := l.Manifest(ctx, snapshot)
 	if err != nil {
 		return nil, err
 	}
-	return &Disk{line: l, cache: cache, snapshot: snapshot, m: m}, nil
+	return &Disk{ctx: ctx, line: l, cache: cache, snapshot: snapshot, m: m}, nil
 }
 
 // Size is the disk's, in bytes.
 func (d *Disk) Size() int64 { return d.m.Size }
 
 func (d *Disk) piece(p int64) (*piece, error) {
-	x, err := d.cache.get(pieceName(d.snapshot, p), func() (any, int64, error) {
-		x, err := d.line.piece(context.Background(), d.snapshot, d.m, p)
-		if err != nil {
-			return nil, 0, err
-		}
-		return x, int64(2*len(x.owner) + 64*len(x.owners)), nil
+	e := d.cache.get(pieceName(d.snapshot, p), func() (content, error) {
+		x, err := d.line.piece(d.ctx, d.snapshot, d.m, p)
+		return content{piece: x}, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return x.(*piece), nil
+	defer d.cache.release(e, 0)
+	return e.piece, e.err
 }
 
-func (d *Disk) block(owner string, p, i int64) ([]byte, error) {
-	name := blockName(owner, p, i)
-	b, err := d.cache.get(name, func() (any, int64, error) {
-		b, err := d.line.part(context.Background(), name)
-		return b, int64(len(b)), err
+// block returns the cache's entry for block i of the disk, which has data and belongs to the piece x.
+func (d *Disk) block(x *piece, i int64) *cached {
+	name := blockName(x.owners[x.owner[i%d.m.Span]-1], i/d.m.Span, i%d.m.Span)
+	return d.cache.get(name, func() (c content, err error) {
+		if d.m.Block == BlockSize {
+			c.buf = newBuffer()
+			c.block = c.buf[:0]
+		}
+		c.block, _, err = d.line.unseal(d.ctx, name, c.block, true)
+		return c, err
 	})
+}
+
+// readBlock fills p from block i of the disk, beginning at an offset in the block.
+func (d *Disk) readBlock(p []byte, i, offset int64) error {
+	x, err := d.piece(i / d.m.Span)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return b.([]byte), nil
+	if x.owner[i%d.m.Span] == 0 {
+		clear(p)
+		return nil
+	}
+	d.noteRead(i)
+	e := d.block(x, i)
+	defer d.cache.release(e, len(p))
+	if e.err != nil {
+		return e.err
+	}
+	// A block that was the last of a smaller disk is shorter.
+	clear(p[copy(p, e.block[min(offset, int64(len(e.block))):]):])
+	return nil
 }
 
 // ReadAt reads a part of the disk.
@@ -121,18 +79,9 @@ func (d *Disk) ReadAt(p []byte, off int64) (n int, err error) {
 	for bs := d.m.Block; n < len(p) && off < d.m.Size; {
 		i, in := off/bs, off%bs
 		part := p[n : n+int(min(bs-in, int64(len(p)-n), d.m.Size-off))]
-		x, err := d.piece(i / d.m.Span)
-		if err != nil {
+		if err := d.readBlock(part, i, in); err != nil {
 			return n, err
 		}
-		var b []byte
-		if o := x.owner[i%d.m.Span]; o != 0 {
-			if b, err = d.block(x.owners[o-1], i/d.m.Span, i%d.m.Span); err != nil {
-				return n, err
-			}
-		}
-		// A block that was the last of a smaller disk is shorter.
-		clear(part[copy(part, b[min(in, int64(len(b))):]):])
 		n += len(part)
 		off += int64(len(part))
 	}

@@ -43,6 +43,8 @@ func (e *DamagedError) Unwrap() error { return e.Err }
 
 // Blobs is what a store for a repository does. A name is slash-separated, and written once, by one
 // writer. Errors are ErrNotFound, ErrFull and ErrAbsent where they are that.
+//
+// Methods are called in parallel. Put does not keep its slice, and the slice that Get returns is the caller's.
 type Blobs interface {
 	Put(ctx context.Context, name string, b []byte) error
 	// Create is Put where there may be several writers: the first one's stays, and there is no error.

@@ -2,6 +2,7 @@ package repository
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 )
@@ -14,6 +15,9 @@ func fileName(snapshot, name string) string { return snapshot + "/f/" + name }
 func (l *Line) putFiles(ctx context.Context, snapshot string, files map[string][]byte) ([]string, error) {
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
+		if valid(name) != nil {
+			return nil, fmt.Errorf("%q is not a valid name for a snapshot's file", name)
+		}
 		if _, err := l.put(ctx, fileName(snapshot, name), files[name]); err != nil {
 			return nil, err
 		}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"iter"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -55,6 +57,8 @@ func (f Folder) write(name string, b []byte, rename func(from, to string) error)
 		return f.failed(err)
 	}
 	_, err = t.Write(b)
+	// Writing to the disk starts now, while later blocks are compressed, and not only at Sync. It is only a hint.
+	_ = unix.SyncFileRange(int(t.Fd()), 0, 0, unix.SYNC_FILE_RANGE_WRITE)
 	if err = errors.Join(err, t.Close()); err == nil {
 		err = rename(t.Name(), path)
 	}
@@ -65,9 +69,52 @@ func (f Folder) write(name string, b []byte, rename func(from, to string) error)
 }
 
 // Get reads a blob.
-func (f Folder) Get(_ context.Context, name string) ([]byte, error) {
-	b, err := os.ReadFile(f.path(name))
+func (f Folder) Get(ctx context.Context, name string) ([]byte, error) {
+	return f.read(ctx, name, nil, false)
+}
+
+func (f Folder) read(_ context.Context, name string, buf []byte, uncached bool) (b []byte, err error) {
+	if uncached {
+		// EINVAL says that the file system has no O_DIRECT, or wants another alignment.
+		if b, err = readFile(f.path(name), unix.O_DIRECT, buf, false); !errors.Is(err, syscall.EINVAL) {
+			return b, f.failed(err)
+		}
+	}
+	b, err = readFile(f.path(name), 0, buf, uncached)
 	return b, f.failed(err)
+}
+
+// readFile reads a whole file, into buf if it fits. With evict it first drops the file from the page cache.
+func readFile(path string, flag int, buf []byte, evict bool) ([]byte, error) {
+	file, err := os.OpenFile(path, os.O_RDONLY|flag, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }()
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+	if evict {
+		// Only clean pages are dropped. A file system that supports neither call has no other way to ask.
+		_ = unix.Fdatasync(int(file.Fd()))
+		_ = unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED)
+	}
+	size := int(info.Size())
+	pages := (size/pageSize + 1) * pageSize
+	if pages > cap(buf) {
+		buf = alignedBytes(pages)
+	}
+	n, err := io.ReadAtLeast(file, buf[:pages], size)
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // it was truncated meanwhile
+		err = nil
+	}
+	return buf[:n], err
+}
+
+func (f Folder) isEmpty(name string) bool {
+	info, err := os.Stat(f.path(name))
+	return err == nil && info.Size() == 0
 }
 
 // Delete removes a blob, and its folder with the last one.
@@ -82,6 +129,23 @@ func (f Folder) Delete(_ context.Context, name string) error {
 		}
 	}
 	return nil
+}
+
+// tidy removes empty directories. A write that fails, or whose process dies, can leave them.
+func (f Folder) tidy(_ context.Context, folder string) error {
+	var dirs []string
+	err := filepath.WalkDir(f.path(folder), func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() {
+			dirs = append(dirs, path)
+		} else if errors.Is(err, fs.ErrNotExist) {
+			return nil
+		}
+		return err
+	})
+	for _, dir := range slices.Backward(dirs) {
+		_ = syscall.Rmdir(dir) // fails if the directory still has files
+	}
+	return f.failed(err)
 }
 
 // List yields the blobs in a folder, unfinished ones too: they are there to be deleted.

@@ -113,16 +113,22 @@ func decodePiece(b []byte) (*piece, error) {
 }
 
 func blockName(owner string, p, i int64) string { return fmt.Sprintf("%s/b/%04x/%04x", owner, p, i) }
+func blockFolder(owner string, p int64) string  { return fmt.Sprintf("%s/b/%04x", owner, p) }
 func pieceName(snapshot string, p int64) string { return fmt.Sprintf("%s/p/%04x", snapshot, p) }
 func hashName(owner string, p int64) string     { return fmt.Sprintf("%s/h/%04x", owner, p) }
 
 // Manifest reads the head of a snapshot.
 func (l *Line) Manifest(ctx context.Context, snapshot string) (*Manifest, error) {
+	return l.manifest(ctx, snapshot, false)
+}
+
+// manifest reads the head of a snapshot. If it is required, a missing manifest is damage.
+func (l *Line) manifest(ctx context.Context, snapshot string, required bool) (*Manifest, error) {
 	if err := valid(snapshot); err != nil {
 		return nil, err
 	}
 	name := snapshot + "/manifest"
-	b, err := l.get(ctx, name)
+	b, _, err := l.unseal(ctx, name, nil, required)
 	if err != nil {
 		return nil, err
 	}

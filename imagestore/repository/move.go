@@ -6,56 +6,128 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 )
 
-// CopyTo puts all that another repository lacks of this one there, as it is: what is sealed stays so. It may be called
-// again, and then does what came since. Manifests come last, so that what has one is whole.
+// CopyTo copies the blobs that another repository lacks, without unsealing them. A later call copies what was
+// added since. All blocks are durable before the first manifest is written, so a snapshot that has a manifest in
+// the copy is complete, even if its blocks are in other snapshots' folders.
 func (r *Repository) CopyTo(ctx context.Context, to *Repository) error {
-	if err := r.Reach(ctx); err != nil {
+	if err := reachBoth(ctx, r, to); err != nil {
 		return err
 	}
 	folders, err := r.blobs.Folders(ctx)
 	if err != nil {
 		return err
 	}
-	for _, f := range folders {
-		have := map[string]bool{}
-		for name, err := range to.blobs.List(ctx, f) {
-			if err != nil {
-				return err
-			}
-			have[name] = true
+	// A snapshot that is completed after this may get blocks that the listings below miss. It waits for the next call.
+	complete, err := r.completeSnapshots(ctx, folders)
+	if err != nil {
+		return err
+	}
+	var manifests []string
+	for _, folder := range folders {
+		names, err := r.missingIn(ctx, to, folder)
+		if err != nil {
+			return err
 		}
-		var all []string
-		for name, err := range r.blobs.List(ctx, f) {
-			if err != nil {
-				return err
+		if i := slices.Index(names, folder+"/manifest"); i >= 0 {
+			if complete[folder] {
+				manifests = append(manifests, names[i])
 			}
-			if !have[name] && !strings.Contains(name, "/"+temporary) {
-				all = append(all, name)
-			}
+			names = slices.Delete(names, i, i+1)
 		}
-		slices.SortFunc(all, func(a, b string) int {
-			switch x, y := strings.HasSuffix(a, "/manifest"), strings.HasSuffix(b, "/manifest"); {
-			case x == y:
-				return strings.Compare(a, b)
-			case y:
-				return -1
-			}
-			return 1
-		})
-		for _, name := range all {
-			b, err := r.blobs.Get(ctx, name)
-			if errors.Is(err, ErrNotFound) { // it was deleted meanwhile
-				continue
-			}
-			if err == nil {
-				err = to.blobs.Put(ctx, name, b)
-			}
-			if err != nil {
-				return fmt.Errorf("copy %s: %w", name, err)
-			}
+		if err := r.copyBlobs(ctx, to, names); err != nil {
+			return err
 		}
 	}
-	return to.blobs.Sync(ctx)
+	if err := r.syncCopy(ctx, to); err != nil || len(manifests) == 0 {
+		return err
+	}
+	if err := r.copyBlobs(ctx, to, manifests); err != nil {
+		return err
+	}
+	return r.syncCopy(ctx, to)
+}
+
+// syncCopy makes the copied blobs durable, and fails if either folder was unmounted meanwhile.
+func (r *Repository) syncCopy(ctx context.Context, to *Repository) error {
+	if err := to.blobs.Sync(ctx); err != nil {
+		return err
+	}
+	return reachBoth(ctx, r, to)
+}
+
+func reachBoth(ctx context.Context, a, b *Repository) error {
+	if err := a.reach(ctx); err != nil {
+		return err
+	}
+	return b.reach(ctx)
+}
+
+// completeSnapshots returns the folders that have a manifest.
+func (r *Repository) completeSnapshots(ctx context.Context, folders []string) (map[string]bool, error) {
+	var mu sync.Mutex
+	complete := map[string]bool{}
+	return complete, each(ctx, r.window, folders, func(ctx context.Context, folder string) error {
+		_, err := r.blobs.Get(ctx, folder+"/manifest")
+		if errors.Is(err, ErrNotFound) {
+			return nil
+		}
+		if err != nil && unreadable(err) == nil { // an unreadable manifest matters only if it has to be copied
+			return err
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		complete[folder] = true
+		return nil
+	})
+}
+
+// missingIn returns the names in a folder that the other repository lacks.
+func (r *Repository) missingIn(ctx context.Context, to *Repository, folder string) (names []string, err error) {
+	have := map[string]bool{}
+	for name, err := range to.blobs.List(ctx, folder) {
+		if err != nil {
+			return nil, err
+		}
+		// A power cut before the sync of an earlier copy can leave empty files.
+		f, isFolder := to.blobs.(Folder)
+		have[name] = !isFolder || !f.isEmpty(name)
+	}
+	for name, err := range r.blobs.List(ctx, folder) {
+		if err != nil {
+			return nil, err
+		}
+		if !have[name] && !strings.Contains(name, "/"+temporary) {
+			names = append(names, name)
+		}
+	}
+	return names, nil
+}
+
+// copyBlobs copies blobs in parallel. It skips those that were deleted since they were listed.
+func (r *Repository) copyBlobs(ctx context.Context, to *Repository, names []string) error {
+	w := r.window
+	if to.window.most > w.most {
+		w = to.window
+	}
+	return each(ctx, w, names, func(ctx context.Context, name string) error {
+		b, err := r.blobs.Get(ctx, name)
+		if errors.Is(err, ErrNotFound) {
+			if err = r.reach(ctx); err == nil { // it was not just unmounted
+				b, err = r.blobs.Get(ctx, name)
+			}
+		}
+		if errors.Is(err, ErrNotFound) {
+			return nil
+		}
+		if err == nil {
+			err = to.blobs.Put(ctx, name, b)
+		}
+		if err != nil {
+			return fmt.Errorf("copy %s: %w", name, err)
+		}
+		return nil
+	})
 }

@@ -37,7 +37,7 @@ func ObjectsAt(location string) (Objects, error) {
 
 // OpenObject implements Objects.
 func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, int64, error) {
-	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
+	o, err := b.objects.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, 0, b.failed(err)
 	}
@@ -51,17 +51,19 @@ func (b *Bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, in
 
 // WriteObject implements Objects.
 func (b *Bucket) WriteObject(ctx context.Context, name string, r io.Reader, size int64) error {
-	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, r, size, minio.PutObjectOptions{})
+	_, err := b.objects.PutObject(ctx, b.bucket, b.prefix+name, r, size, minio.PutObjectOptions{})
 	if err != nil && ctx.Err() != nil { // the client could not tell the store that the parts are of no use
 		late, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 		defer cancel()
-		err = errors.Join(err, b.client.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
+		err = errors.Join(err, b.objects.RemoveIncompleteUpload(late, b.bucket, b.prefix+name))
 	}
 	return b.failed(err)
 }
 
 // DeleteObject implements Objects.
-func (b *Bucket) DeleteObject(ctx context.Context, name string) error { return b.Delete(ctx, name) }
+func (b *Bucket) DeleteObject(ctx context.Context, name string) error {
+	return b.deleteOne(ctx, objectVersion{key: b.prefix + name})
+}
 
 // within opens the folder so that no name and no link leads out of it.
 func (f Folder) within(name string) (*os.Root, string, error) {

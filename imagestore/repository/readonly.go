@@ -25,5 +25,11 @@ func (r readOnly) Create(context.Context, string, []byte) error { return r.refus
 // Delete implements Blobs.
 func (r readOnly) Delete(context.Context, string) error { return r.refuse() }
 
+func (r readOnly) requests() int { return requestsOf(r.Blobs) }
+
+func (r readOnly) read(ctx context.Context, name string, buf []byte, uncached bool) ([]byte, error) {
+	return readBlob(ctx, r.Blobs, name, buf, uncached)
+}
+
 // Sync does nothing, because nothing was written.
 func (r readOnly) Sync(context.Context) error { return nil }

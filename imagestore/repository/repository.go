@@ -23,10 +23,11 @@ const format = 1
 
 // Repository is a place that has snapshots.
 type Repository struct {
-	ID    string // random; where two hosts find the same one they reach the same repository
-	blobs Blobs
-	enc   *zstd.Encoder
-	dec   *zstd.Decoder
+	ID     string // random; where two hosts find the same one they reach the same repository
+	blobs  Blobs
+	window *window
+	enc    *zstd.Encoder
+	dec    *zstd.Decoder
 
 	block, span int64 // of new lines: bytes of a block, blocks of a piece of a manifest
 }
@@ -46,7 +47,8 @@ func At(location string) (Blobs, error) {
 // place, as an empty folder is what remains where nothing is mounted.
 func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	id, err := identify(ctx, blobs)
-	if errors.Is(err, ErrNotFound) || known == "" && errors.Is(err, ErrAbsent) {
+	_, isFolder := blobs.(Folder) // which is created if it does not exist
+	if errors.Is(err, ErrNotFound) || known == "" && isFolder && errors.Is(err, ErrAbsent) {
 		if known != "" {
 			return nil, fmt.Errorf("%w: %s is empty, and had %s; is it mounted?", ErrAbsent, blobs, known)
 		}
@@ -60,8 +62,9 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	}
 	// Neither fails with options that are constant.
 	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true))
-	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20))
-	return &Repository{ID: id, blobs: blobs, enc: enc, dec: dec, block: BlockSize, span: spanBlocks}, nil
+	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
+		zstd.IgnoreChecksum(true)) // GCM has authenticated the data
+	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: spanBlocks}, nil
 }
 
 // Existing opens a repository that is there, and begins none.
@@ -95,7 +98,7 @@ func begin(ctx context.Context, blobs Blobs) (string, error) {
 }
 
 func identify(ctx context.Context, blobs Blobs) (string, error) {
-	b, err := blobs.Get(ctx, marker)
+	b, err := readBlob(ctx, blobs, marker, nil, true) // a cached marker would hide a dead disk
 	if err != nil {
 		return "", err
 	}
@@ -112,8 +115,11 @@ func identify(ctx context.Context, blobs Blobs) (string, error) {
 	return m.ID, nil
 }
 
-// Reach fails unless the repository is where it was.
-func (r *Repository) Reach(ctx context.Context) error {
+// Reach fails unless the repository is where it was. It is a probe, and retries a bucket only briefly.
+func (r *Repository) Reach(ctx context.Context) error { return r.reach(WithShortRetries(ctx)) }
+
+// reach is Reach as a step of longer work: it waits for a bucket as long as any other request does.
+func (r *Repository) reach(ctx context.Context) error {
 	switch id, err := identify(ctx, r.blobs); {
 	case errors.Is(err, ErrNotFound):
 		return fmt.Errorf("%w: %s is empty; is it mounted?", ErrAbsent, r.blobs)
@@ -128,26 +134,6 @@ func (r *Repository) Reach(ctx context.Context) error {
 // String is the place, for people.
 func (r *Repository) String() string { return r.blobs.String() }
 
-// Remove deletes all of a snapshot's folder, which nothing may refer to.
-func (r *Repository) Remove(ctx context.Context, snapshot string) error {
-	if err := valid(snapshot); err != nil {
-		return err
-	}
-	// The manifest first: without it there is no snapshot.
-	if err := r.blobs.Delete(ctx, snapshot+"/manifest"); err != nil {
-		return err
-	}
-	for name, err := range r.blobs.List(ctx, snapshot) {
-		if err == nil {
-			err = r.blobs.Delete(ctx, name)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // Snapshots returns the names of all snapshots' folders, those of writers that died too.
 func (r *Repository) Snapshots(ctx context.Context) ([]string, error) { return r.blobs.Folders(ctx) }
 
@@ -157,6 +143,8 @@ type Line struct {
 	*Repository
 	aead cipher.AEAD
 	mac  []byte
+
+	uncached bool // reads bypass the page cache
 }
 
 // Line returns the line that has a key, of 32 bytes.
@@ -170,54 +158,6 @@ func (r *Repository) Line(key []byte) (*Line, error) {
 		return nil, err
 	}
 	return &Line{Repository: r, aead: g, mac: append([]byte("hash of a block"), key...)}, nil
-}
-
-// put seals a blob. Its name is authenticated too: no blob stands in for another.
-func (l *Line) put(ctx context.Context, name string, plain []byte) (int, error) {
-	nonce := make([]byte, l.aead.NonceSize(), l.aead.NonceSize()+len(plain)/2+64)
-	_, _ = rand.Read(nonce)
-	b := l.aead.Seal(nonce, nonce, l.enc.EncodeAll(plain, nil), []byte(name))
-	if err := l.blobs.Put(ctx, name, b); err != nil {
-		return 0, fmt.Errorf("write %s: %w", name, err)
-	}
-	return len(b), nil
-}
-
-func (l *Line) get(ctx context.Context, name string) ([]byte, error) {
-	b, err := l.blobs.Get(ctx, name)
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", name, err)
-	}
-	return l.unseal(name, b)
-}
-
-// unseal opens what put sealed.
-func (l *Line) unseal(name string, b []byte) ([]byte, error) {
-	n := l.aead.NonceSize()
-	if len(b) < n {
-		return nil, &DamagedError{name, errors.New("it is cut short")}
-	}
-	z, err := l.aead.Open(nil, b[:n], b[n:], []byte(name))
-	if err != nil {
-		return nil, &DamagedError{name, err}
-	}
-	p, err := l.dec.DecodeAll(z, nil)
-	if err != nil {
-		return nil, &DamagedError{name, err}
-	}
-	return p, nil
-}
-
-// part is get of what a manifest says is there.
-func (l *Line) part(ctx context.Context, name string) ([]byte, error) {
-	b, err := l.get(ctx, name)
-	if errors.Is(err, ErrNotFound) {
-		if e := l.Reach(ctx); e != nil { // all is away, and not this alone
-			return nil, e
-		}
-		return nil, &DamagedError{name, ErrNotFound}
-	}
-	return b, err
 }
 
 func valid(snapshot string) error {

@@ -41,22 +41,23 @@ func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []b
 
 // Finish makes a snapshot of the blocks that were put, over those of its parent. It reads them all again.
 func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) (*Manifest, error) {
-	disk := &upload{Line: l, Upload: u, all: sha256.New()}
+	disk := &upload{ctx: ctx, Line: l, Upload: u, all: sha256.New()}
 	m, err := l.Write(ctx, New{Snapshot: u.Snapshot, Parent: u.Parent, Size: u.Size, Compare: u.Parent != "", Progress: progress, sent: disk}, disk)
 	if err != nil {
 		return nil, err
 	}
 	// The parent has these too. They stay until the manifest is there, as all of it may have to be done again.
-	for _, name := range disk.spared {
-		if err := l.blobs.Delete(ctx, name); err != nil {
+	for names := range slices.Chunk(disk.spared, deleteBatch) {
+		if err := l.deleteNames(ctx, names); err != nil {
 			return nil, err
 		}
 	}
-	return m, nil
+	return m, l.tidy(ctx, u.Snapshot)
 }
 
 // upload is the disk of an Upload. Its blocks are read piece by piece, within a piece in any order.
 type upload struct {
+	ctx context.Context // of ReadAt
 	*Line
 	Upload
 	all stdhash.Hash // takes the digests of the pieces before this one
@@ -76,7 +77,7 @@ type arrived struct {
 func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, err error) {
 	u.turn()
 	p := off / u.block / u.span
-	for name, err := range u.blobs.List(ctx, fmt.Sprintf("%s/b/%04x", u.Snapshot, p)) {
+	for name, err := range u.blobs.List(ctx, blockFolder(u.Snapshot, p)) {
 		if err != nil {
 			return nil, err
 		}
@@ -101,17 +102,14 @@ func (u *upload) Changes(ctx context.Context, off, length int64) (out []Extent, 
 func (u *upload) ReadAt(b []byte, off int64) (int, error) {
 	i := off / u.block
 	name := blockName(u.Snapshot, i/u.span, i%u.span)
-	sealed, err := u.blobs.Get(context.Background(), name)
-	if err != nil {
-		return 0, fmt.Errorf("read %s: %w", name, err)
-	}
-	plain, err := u.unseal(name, sealed)
+	plain, stored, err := u.unseal(u.ctx, name, b[:0], false)
 	if err != nil {
 		return 0, err
 	}
+	digest := sha256.Sum256(plain)
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	u.here[i] = arrived{sha256.Sum256(plain), len(sealed)}
+	u.here[i] = arrived{digest, stored}
 	return copy(b, plain), nil
 }
 

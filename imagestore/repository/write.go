@@ -7,16 +7,14 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
 )
 
-// writers is how many blocks of a snapshot are read and written at once.
+// writers is how many blocks of a snapshot are read and compressed at once.
 const writers = 4
 
 // New says what a snapshot is made of.
@@ -54,7 +52,7 @@ func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error)
 	if err := m.check(); err != nil {
 		return nil, fmt.Errorf("a disk of %d bytes: %w", n.Size, err)
 	}
-	if err := l.Reach(ctx); err != nil {
+	if err := l.reach(ctx); err != nil {
 		return nil, err
 	}
 	w := &writer{Line: l, New: n, disk: disk, m: m}
@@ -97,7 +95,6 @@ type writer struct {
 	m      *Manifest
 	parent *Manifest // nil for none
 	stored atomic.Int64
-	bufs   [writers][]byte
 }
 
 func (w *writer) finish(ctx context.Context) error {
@@ -107,7 +104,7 @@ func (w *writer) finish(ctx context.Context) error {
 		}
 	}
 	var err error
-	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.Files); err != nil {
+	if w.m.Files, err = w.putFiles(ctx, w.Snapshot, w.New.Files); err != nil {
 		return err
 	}
 	b, err := json.Marshal(w.m)
@@ -117,7 +114,7 @@ func (w *writer) finish(ctx context.Context) error {
 	if err := w.blobs.Sync(ctx); err != nil {
 		return err
 	}
-	if err := w.Reach(ctx); err != nil { // what was written went to another place meanwhile
+	if err := w.reach(ctx); err != nil { // what was written went to another place meanwhile
 		return err
 	}
 	if _, err := w.put(ctx, w.Snapshot+"/manifest", b); err != nil {
@@ -192,106 +189,23 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 
 // hashes returns those of a piece's blocks. Blocks whose hash is lost are stored again.
 func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash, error) {
+	var mu sync.Mutex
 	out := map[int64]hash{}
-	for k, o := range x.owners {
-		b, err := w.part(ctx, hashName(o, p))
-		var damaged *DamagedError
-		if errors.As(err, &damaged) {
-			continue
-		} else if err != nil {
-			return nil, err
+	return out, each(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
+		b, err := w.part(ctx, hashName(owner, p))
+		if is[*DamagedError](err) {
+			return nil
 		}
+		number := uint16(slices.Index(x.owners, owner) + 1)
+		mu.Lock()
+		defer mu.Unlock()
 		for ; len(b) >= 18; b = b[18:] {
-			if i := binary.LittleEndian.Uint16(b); int(i) < len(x.owner) && x.owner[i] == uint16(k+1) {
+			if i := binary.LittleEndian.Uint16(b); int(i) < len(x.owner) && x.owner[i] == number {
 				out[int64(i)] = hash(b[2:18])
 			}
 		}
-	}
-	return out, nil
-}
-
-// batch writes what changed of a piece.
-type batch struct {
-	*writer
-	p     int64
-	x     *piece
-	todo  []byte
-	known map[int64]hash
-	me    uint16
-	next  atomic.Int64
-
-	mu     sync.Mutex
-	hashes []byte
-}
-
-func (b *batch) run(ctx context.Context) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var wg sync.WaitGroup
-	for n := range b.bufs {
-		if b.bufs[n] == nil {
-			b.bufs[n] = make([]byte, b.m.Block)
-		}
-		buf := b.bufs[n]
-		wg.Go(func() {
-			for ctx.Err() == nil {
-				i := b.next.Add(1) - 1
-				if i >= int64(len(b.todo)) {
-					return
-				}
-				if err := b.block(ctx, i, buf); err != nil {
-					cancel(err)
-				}
-				if b.Progress != nil && b.todo[i] == hasData {
-					b.Progress(min((b.p*b.m.Span+i+1)*b.m.Block, b.Size))
-				}
-			}
-		})
-	}
-	wg.Wait()
-	return context.Cause(ctx)
-}
-
-func (b *batch) block(ctx context.Context, i int64, buf []byte) error {
-	switch b.todo[i] {
-	case asBefore:
-		return nil
-	case becomesZero:
-		b.x.owner[i] = 0
-		return nil
-	}
-	off := (b.p*b.m.Span + i) * b.m.Block
-	buf = buf[:min(b.m.Block, b.Size-off)]
-	if n, err := b.disk.ReadAt(buf, off); n < len(buf) {
-		if err == nil || errors.Is(err, io.EOF) {
-			err = io.ErrUnexpectedEOF
-		}
-		return fmt.Errorf("read the disk at %d: %w", off, err)
-	}
-	name := blockName(b.Snapshot, b.p, i)
-	if isZero(buf) {
-		b.x.owner[i] = 0
-		b.sent.spare(name)
-		return nil
-	}
-	h := b.hash(buf)
-	if k, ok := b.known[i]; ok && k == h {
-		b.sent.spare(name)
-		return nil
-	}
-	n := b.sent.stored(b.p*b.m.Span + i)
-	if b.sent == nil {
-		var err error
-		if n, err = b.put(ctx, name, buf); err != nil {
-			return err
-		}
-	}
-	b.stored.Add(int64(n))
-	b.x.owner[i] = b.me
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.hashes = append(binary.LittleEndian.AppendUint16(b.hashes, uint16(i)), h[:]...)
-	return nil
+		return err
+	})
 }
 
 var zeros [4096]byte

@@ -1,0 +1,84 @@
+package blocks
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"github.com/micacloud/mica/imagestore/repository"
+)
+
+// restoreAhead bounds the blocks that a restore reads ahead.
+const restoreAhead = 80 << 20
+
+// Restore serves a snapshot at a private socket while fill runs. Fill has one of QEMU's programs read the URL once,
+// from start to end. If the snapshot cannot be read, the error has the repository's reason, which NBD does not carry.
+func Restore(ctx context.Context, log *slog.Logger, line *repository.Line, snapshot string, fill func(url string) error) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	from, err := line.Disk(ctx, snapshot, repository.NewReadOnceCache(restoreAhead))
+	if err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "mica-snapshot-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	socket := filepath.Join(dir, "nbd")
+	l, err := Listen(socket)
+	if err != nil {
+		return err
+	}
+	disk := &recordingDisk{Disk: from}
+	server := &Server{Log: log, Open: func(context.Context, string) (Disk, error) { return disk, nil }}
+	ended := make(chan error, 1)
+	go func() { ended <- server.Run(ctx, l) }()
+	err = fill("nbd+unix:///" + snapshot + "?socket=" + socket)
+	if cause := disk.firstFailure(); err != nil && cause != nil {
+		err = fmt.Errorf("%w: %w", cause, err)
+	}
+	stop()
+	<-ended
+	return err
+}
+
+// recordingDisk remembers why a read first failed.
+type recordingDisk struct {
+	Disk
+	mu      sync.Mutex
+	failure error
+}
+
+// ReadAt implements Disk.
+func (d *recordingDisk) ReadAt(p []byte, off int64) (int, error) {
+	n, err := d.Disk.ReadAt(p, off)
+	if n < len(p) {
+		d.record(err)
+	}
+	return n, err
+}
+
+// Extents implements Disk.
+func (d *recordingDisk) Extents(off, length int64) ([]repository.Extent, error) {
+	extents, err := d.Disk.Extents(off, length)
+	d.record(err)
+	return extents, err
+}
+
+func (d *recordingDisk) record(err error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.failure == nil {
+		d.failure = err
+	}
+}
+
+func (d *recordingDisk) firstFailure() error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.failure
+}

@@ -1,0 +1,154 @@
+package repository
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+)
+
+// batch writes the changed blocks of a piece. A few workers read and seal blocks, and hand each to a request of
+// its own, so that the latency of the store does not keep the processors idle.
+type batch struct {
+	*writer
+	p     int64
+	x     *piece
+	todo  []byte
+	known map[int64]hash
+	me    uint16
+
+	mu     sync.Mutex
+	next   int64 // the first block that no worker has taken
+	done   int64 // the highest offset that was reported as progress
+	hashes []byte
+}
+
+func (b *batch) run(ctx context.Context) error {
+	workers := writers
+	if b.sent != nil { // the workers read from the repository
+		workers = b.window.most
+	}
+	g, ctx := errgroup.WithContext(ctx)
+	var interrupted sync.Once
+	var cause error
+	for range workers {
+		g.Go(func() error {
+			err := b.work(ctx, g)
+			if ctx.Err() != nil && errors.Is(err, context.Cause(ctx)) && !errors.Is(err, ErrAbsent) {
+				interrupted.Do(func() { cause = err }) // a request's error says more, if there is one
+				return nil
+			}
+			return err
+		})
+	}
+	if err := g.Wait(); err != nil {
+		return err
+	}
+	return cause
+}
+
+// take returns the next block that has to be read.
+func (b *batch) take() (i int64, ok bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for ; b.next < int64(len(b.todo)); b.next++ {
+		switch b.todo[b.next] {
+		case becomesZero:
+			b.x.owner[b.next] = 0
+		case hasData:
+			b.next++
+			return b.next - 1, true
+		}
+	}
+	return 0, false
+}
+
+func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
+	buf := newBuffer()
+	defer buf.free()
+	plain := buf[:]
+	if b.m.Block > BlockSize {
+		plain = make([]byte, b.m.Block)
+	}
+	for ctx.Err() == nil {
+		i, ok := b.take()
+		if !ok {
+			return nil
+		}
+		if err := b.block(ctx, requests, i, plain); err != nil {
+			return err
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// block reads a block, and starts the request that stores it if it is new.
+func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
+	off := (b.p*b.m.Span + i) * b.m.Block
+	plain = plain[:min(b.m.Block, b.Size-off)]
+	if n, err := b.disk.ReadAt(plain, off); n < len(plain) {
+		if err == nil || errors.Is(err, io.EOF) {
+			err = io.ErrUnexpectedEOF
+		}
+		return fmt.Errorf("read the disk at %d: %w", off, err)
+	}
+	name, end := blockName(b.Snapshot, b.p, i), off+int64(len(plain))
+	switch {
+	case !b.isNew(i, plain):
+		b.sent.spare(name)
+	case b.sent != nil:
+		b.stored.Add(int64(b.sent.stored(b.p*b.m.Span + i)))
+	default:
+		buf := newBuffer()
+		sealed := b.seal(name, plain, buf[:])
+		release, err := b.window.acquire(ctx)
+		if err != nil {
+			return err
+		}
+		requests.Go(func() error {
+			defer release()
+			if err := b.putSealed(ctx, name, sealed); err != nil {
+				return err // buf is not reused: net/http may still be reading it
+			}
+			buf.free()
+			b.stored.Add(int64(len(sealed)))
+			b.report(end)
+			return nil
+		})
+		return nil
+	}
+	b.report(end)
+	return nil
+}
+
+// isNew records the owner of a block, and reports whether that is this snapshot.
+func (b *batch) isNew(i int64, plain []byte) bool {
+	if isZero(plain) {
+		b.x.owner[i] = 0
+		return false
+	}
+	h := b.hash(plain)
+	if k, ok := b.known[i]; ok && k == h {
+		return false
+	}
+	b.x.owner[i] = b.me
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.hashes = append(binary.LittleEndian.AppendUint16(b.hashes, uint16(i)), h[:]...)
+	return true
+}
+
+// report tells the caller of progress. Requests end in any order, but the progress never goes back.
+func (b *batch) report(end int64) {
+	if b.Progress == nil {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.done = max(b.done, end)
+	b.Progress(b.done)
+}

@@ -1,0 +1,165 @@
+package repository
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/minio/minio-go/v7"
+	"golang.org/x/sync/errgroup"
+)
+
+// deleteBatch is the most keys that S3 takes in one DeleteObjects request.
+const deleteBatch = 1000
+
+// objectVersion names an object by its full key. Without an id it is the current version.
+type objectVersion struct{ key, id string }
+
+// Delete removes an object.
+func (b *Bucket) Delete(ctx context.Context, name string) error {
+	if err := b.deleteOne(ctx, objectVersion{key: b.prefix + name}); err != nil {
+		return err
+	}
+	return b.purge(ctx, b.prefix+name)
+}
+
+func (b *Bucket) deleteOne(ctx context.Context, o objectVersion) error {
+	err := b.retry(ctx, func(ctx context.Context) error {
+		return b.client.RemoveObject(ctx, b.bucket, o.key, minio.RemoveObjectOptions{VersionID: o.id})
+	})
+	if errors.Is(err, ErrNotFound) || response(err).Code == minio.NoSuchVersion {
+		return nil
+	}
+	return err
+}
+
+func (b *Bucket) deleteMany(ctx context.Context, names []string) error {
+	objects := make([]objectVersion, len(names))
+	for i, name := range names {
+		objects[i].key = b.prefix + name
+	}
+	return b.deleteVersions(ctx, objects)
+}
+
+// deleteVersions deletes up to deleteBatch objects with one request. Objects whose deletion the store does not
+// confirm are deleted singly. That covers stores without DeleteObjects, failures of single keys, and outages.
+func (b *Bucket) deleteVersions(ctx context.Context, objects []objectVersion) error {
+	left := map[objectVersion]bool{}
+	for _, o := range objects {
+		left[o] = true
+	}
+	// The attempts are few because a store that lacks the call may hang up instead of saying so.
+	attempts := 0
+	err := b.retry(ctx, func(ctx context.Context) error {
+		err := b.requestDeletes(ctx, left)
+		if attempts++; attempts < 3 && err != nil && b.temporary(err) {
+			return err
+		}
+		return nil
+	})
+	if ctx.Err() != nil {
+		return b.interrupted(ctx, err)
+	}
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(bucketRequests / deleteBatches)
+	for o := range left {
+		g.Go(func() error { return b.deleteOne(ctx, o) })
+	}
+	return g.Wait()
+}
+
+// requestDeletes sends one DeleteObjects request, and takes the objects that were deleted out of left.
+func (b *Bucket) requestDeletes(ctx context.Context, left map[objectVersion]bool) error {
+	var request []minio.ObjectInfo
+	for o := range maps.Keys(left) {
+		request = append(request, minio.ObjectInfo{Key: o.key, VersionID: o.id})
+	}
+	results, err := b.client.RemoveObjectsWithIter(ctx, b.bucket, slices.Values(request), minio.RemoveObjectsOptions{})
+	if err != nil {
+		return err
+	}
+	for r := range results {
+		if r.Err != nil {
+			err = r.Err
+			continue
+		}
+		if r.DeleteMarker {
+			b.transport.versioned.Store(true)
+		}
+		delete(left, objectVersion{r.ObjectName, r.ObjectVersionID})
+	}
+	return err
+}
+
+func (b *Bucket) tidy(ctx context.Context, folder string) error {
+	return b.purge(ctx, b.prefix+folder+"/")
+}
+
+// purge frees the space of deleted objects in a versioned bucket, where a delete only hides an object behind a
+// marker. The target is a key, or a prefix that ends in a slash.
+//
+// A store that refuses, by its policy or an object lock, keeps the versions, and that is not an error. The markers
+// go only after all old versions: without its marker an old version would be current again.
+func (b *Bucket) purge(ctx context.Context, target string) error {
+	if !b.transport.versioned.Load() {
+		return nil
+	}
+	err := b.purgeMatching(ctx, target, func(o minio.ObjectInfo) bool { return !o.IsDeleteMarker && !o.IsLatest })
+	if err == nil {
+		err = b.purgeMatching(ctx, target, func(o minio.ObjectInfo) bool { return o.IsDeleteMarker })
+	}
+	if errors.Is(err, ErrAbsent) || ctx.Err() != nil {
+		return err
+	}
+	return nil
+}
+
+var errVersionsStay = errors.New("the store still lists versions that were deleted")
+
+func (b *Bucket) purgeMatching(ctx context.Context, target string, match func(minio.ObjectInfo) bool) error {
+	var after string
+	var first objectVersion
+	for {
+		var batch []objectVersion
+		err := b.retry(ctx, func(ctx context.Context) (err error) {
+			batch, err = b.listVersions(ctx, target, after, match)
+			return err
+		})
+		switch {
+		case err != nil || len(batch) == 0:
+			return err
+		case batch[0] == first:
+			return errVersionsStay
+		}
+		if err := b.deleteVersions(ctx, batch); err != nil || len(batch) < deleteBatch {
+			return err
+		}
+		// The last key may have more versions, so the next listing includes it.
+		first = batch[0]
+		for _, o := range batch {
+			if o.key != batch[len(batch)-1].key {
+				after = o.key
+			}
+		}
+	}
+}
+
+// listVersions returns the first deleteBatch matching versions whose keys follow after.
+func (b *Bucket) listVersions(ctx context.Context, target, after string, match func(minio.ObjectInfo) bool) ([]objectVersion, error) {
+	var found []objectVersion
+	options := minio.ListObjectsOptions{Prefix: target, StartAfter: after, Recursive: true, WithVersions: true}
+	for o := range b.client.ListObjectsIter(ctx, b.bucket, options) {
+		if o.Err != nil {
+			return nil, o.Err
+		}
+		if o.VersionID == "" || !match(o) || o.Key != target && !strings.HasSuffix(target, "/") {
+			continue
+		}
+		if found = append(found, objectVersion{o.Key, o.VersionID}); len(found) == deleteBatch {
+			break
+		}
+	}
+	return found, ctx.Err() // the client ends a canceled listing without an error
+}

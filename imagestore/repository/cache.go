@@ -1,0 +1,133 @@
+package repository
+
+import (
+	"container/list"
+	"maps"
+	"sync"
+	"time"
+)
+
+// Cache keeps the blocks and the pieces of manifests that were read last. Disks can share a cache. Its size also
+// limits how far they read ahead.
+type Cache struct {
+	max      int64
+	readOnce bool
+
+	mu      sync.Mutex
+	entries map[string]*list.Element
+	recent  list.List // the last used in front
+	bytes   int64
+	readers map[*Disk]time.Time // the disks that read ahead, and when each last did
+}
+
+// NewCache returns a cache of so many bytes. The block that was read last is kept in any case.
+func NewCache(bytes int64) *Cache {
+	return &Cache{max: bytes, entries: map[string]*list.Element{}, readers: map[*Disk]time.Time{}}
+}
+
+// NewReadOnceCache returns a cache for one disk that is read once from start to end. It drops each block that has
+// been read, so it only holds the blocks that were read ahead.
+func NewReadOnceCache(bytes int64) *Cache {
+	c := NewCache(bytes)
+	c.readOnce = true
+	return c
+}
+
+// content is a piece of a manifest, or a block.
+type content struct {
+	piece *piece
+	block []byte
+	buf   *buffer // holds block, or is nil
+}
+
+func (c content) size() int64 {
+	if c.piece != nil {
+		return int64(2*len(c.piece.owner) + 64*len(c.piece.owners))
+	}
+	return int64(len(c.block))
+}
+
+type cached struct {
+	name string
+	once sync.Once // the first user loads it, and the others wait
+	content
+	err error
+
+	// Cache.mu guards these.
+	bytes   int64 // counted in Cache.bytes
+	users   int
+	served  int // bytes of the block that were read
+	dropped bool
+}
+
+// get returns an entry, and loads it if necessary. Failures are not kept. The caller must release the entry.
+func (c *Cache) get(name string, load func() (content, error)) *cached {
+	c.mu.Lock()
+	e := c.entries[name]
+	if e == nil {
+		e = c.recent.PushFront(&cached{name: name})
+		c.entries[name] = e
+	} else {
+		c.recent.MoveToFront(e)
+	}
+	x := e.Value.(*cached)
+	x.users++
+	c.mu.Unlock()
+	x.once.Do(func() {
+		loaded, err := load()
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		x.content, x.err = loaded, err
+		if err != nil || x.dropped {
+			c.drop(x)
+			return
+		}
+		x.bytes = loaded.size()
+		c.bytes += x.bytes
+		for c.bytes > c.max && c.recent.Back() != e {
+			c.drop(c.recent.Back().Value.(*cached))
+		}
+	})
+	return x
+}
+
+// release ends the use of an entry, of whose block the caller has read so many bytes.
+func (c *Cache) release(x *cached, served int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	x.users--
+	x.served += served
+	if x.dropped || c.readOnce && x.piece == nil && x.served >= len(x.block) {
+		c.drop(x)
+	}
+}
+
+// drop takes an entry out of the cache. Its buffer is reused when its last user has released it.
+func (c *Cache) drop(x *cached) {
+	if !x.dropped {
+		x.dropped = true
+		c.recent.Remove(c.entries[x.name])
+		delete(c.entries, x.name)
+		c.bytes -= x.bytes
+	}
+	if x.users == 0 && x.buf != nil {
+		x.buf.free()
+		x.content = content{}
+	}
+}
+
+// readerIdle is the time after which a disk that has stopped reading ahead loses its share of the cache.
+const readerIdle = 10 * time.Second
+
+// share returns how many bytes a disk may read ahead without evicting blocks that nobody has read yet.
+func (c *Cache) share(d *Disk) int64 {
+	if c.readOnce {
+		return c.max * 7 / 8
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.readers[d] = time.Now()
+	maps.DeleteFunc(c.readers, func(_ *Disk, last time.Time) bool { return time.Since(last) > readerIdle })
+	// Blocks that were just read are newer than those that were read ahead, and take as much room.
+	return c.max * 3 / 8 / int64(len(c.readers))
+}

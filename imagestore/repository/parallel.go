@@ -1,0 +1,107 @@
+package repository
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	// defaultRequests is the most requests in flight to a store that names no other number, such as a folder.
+	defaultRequests = 16
+	fewestRequests  = 4
+	initialRequests = 32
+	// slowRequest is how long a request may take, with its retries, before fewer are sent at once.
+	slowRequest = 2 * time.Second
+)
+
+// requestsOf returns how many requests at once a store needs to reach its full speed.
+func requestsOf(b Blobs) int {
+	if p, ok := b.(interface{ requests() int }); ok {
+		return p.requests()
+	}
+	return defaultRequests
+}
+
+// window limits the bulk requests that are in flight to one repository, and with them the memory that they hold.
+// The limit grows with each quick request and shrinks with each slow one, so that a distant store is kept busy and
+// a slow link or a store that throttles is not flooded. Waiters are served in order.
+//
+// The holder of a slot must not wait for another slot.
+type window struct {
+	most int
+
+	mu      sync.Mutex
+	limit   int
+	used    int
+	waiters []chan struct{}
+}
+
+func newWindow(most int) *window { return &window{most: most, limit: min(most, initialRequests)} }
+
+// acquire waits for a slot. The caller calls release when its request has ended.
+func (w *window) acquire(ctx context.Context) (release func(), err error) {
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	granted := make(chan struct{})
+	w.mu.Lock()
+	w.waiters = append(w.waiters, granted)
+	w.grant()
+	w.mu.Unlock()
+	select {
+	case <-granted:
+		began := time.Now()
+		return func() { w.release(time.Since(began)) }, nil
+	case <-ctx.Done():
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if i := slices.Index(w.waiters, granted); i >= 0 {
+		w.waiters = slices.Delete(w.waiters, i, i+1)
+	} else {
+		w.used--
+		w.grant()
+	}
+	return nil, context.Cause(ctx)
+}
+
+func (w *window) release(took time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if took > slowRequest {
+		w.limit = max(w.limit-2, fewestRequests)
+	} else {
+		w.limit = min(w.limit+1, w.most)
+	}
+	w.used--
+	w.grant()
+}
+
+func (w *window) grant() {
+	for w.used < w.limit && len(w.waiters) > 0 {
+		close(w.waiters[0])
+		w.waiters = w.waiters[1:]
+		w.used++
+	}
+}
+
+// each calls do for all items in parallel, each call in a slot of the window. The first error ends the rest.
+func each[T any](ctx context.Context, w *window, items []T, do func(context.Context, T) error) error {
+	g, running := errgroup.WithContext(ctx)
+	for _, item := range items {
+		release, err := w.acquire(running)
+		if err != nil {
+			return cmp.Or(g.Wait(), err) // a request's error says more than the context's
+		}
+		g.Go(func() error {
+			defer release()
+			return do(running, item)
+		})
+	}
+	return g.Wait()
+}

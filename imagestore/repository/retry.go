@@ -1,0 +1,160 @@
+package repository
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+)
+
+// timing says how requests to a bucket are retried.
+type timing struct {
+	patience      time.Duration // how long a request is retried
+	shortPatience time.Duration // the same before the store's first answer, and under WithShortRetries
+	firstPause    time.Duration // doubles with each attempt
+	longestPause  time.Duration
+	stall         time.Duration // an attempt is abandoned when no byte moves for this long; doubles each time
+}
+
+var defaultTiming = timing{
+	patience: 5 * time.Minute, shortPatience: 15 * time.Second,
+	firstPause: 100 * time.Millisecond, longestPause: 5 * time.Second,
+	stall: 20 * time.Second,
+}
+
+type shortRetriesKey struct{}
+
+// WithShortRetries returns a context under which a request to a bucket is retried for 15 seconds instead of five
+// minutes. It is for callers that report an outage and try again by themselves.
+func WithShortRetries(ctx context.Context) context.Context {
+	return context.WithValue(ctx, shortRetriesKey{}, true)
+}
+
+// retry repeats an idempotent request until it succeeds, fails permanently, or runs out of time. The result is one
+// of the package's errors, and always names what the store or the network last did.
+func (b *Bucket) retry(ctx context.Context, request func(context.Context) error) error {
+	began, pause, stall := time.Now(), b.timing.firstPause, b.timing.stall
+	var last error
+	for ctx.Err() == nil {
+		err := request(withStallLimit(ctx, stall))
+		if err == nil || response(err).Code == minio.NoSuchKey {
+			b.answered.Store(true)
+			return b.failed(err)
+		}
+		if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
+			break
+		}
+		// If the URL names no region, a refusal can teach the client the right one.
+		learned := last == nil && b.options.Region == "" && response(err).Region != ""
+		if !learned && !b.temporary(err) {
+			return b.failed(err)
+		}
+		last = err
+		left := b.patience(ctx) - time.Since(began)
+		if left <= 0 {
+			return fmt.Errorf("%w: %s failed for %v: %w", ErrAbsent, b.url, time.Since(began).Round(time.Second), err)
+		}
+		if errors.Is(err, errStalled) {
+			stall = min(2*stall, 4*b.timing.stall) // the link may only be slow
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(min(pause/2+rand.N(pause/2+1), left)):
+		}
+		pause = min(2*pause, b.timing.longestPause)
+	}
+	return b.interrupted(ctx, last)
+}
+
+func (b *Bucket) patience(ctx context.Context) time.Duration {
+	if !b.answered.Load() || ctx.Value(shortRetriesKey{}) != nil {
+		return b.timing.shortPatience
+	}
+	return b.timing.patience
+}
+
+// interrupted is the error of a request whose context ended. A request without a failure of its own reports the
+// latest failure of the bucket, because any one of many parallel requests may be the first to return.
+func (b *Bucket) interrupted(ctx context.Context, last error) error {
+	last = cmp.Or(last, b.transport.lastFailure())
+	switch {
+	case last != nil:
+		return fmt.Errorf("%w: %s: %w (retries ended: %w)", ErrAbsent, b.url, last, ctx.Err())
+	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+		return fmt.Errorf("%w: %s did not answer in time: %w", ErrAbsent, b.url, ctx.Err())
+	}
+	return context.Cause(ctx)
+}
+
+// response returns the store's answer in an error, or the zero value.
+func response(err error) minio.ErrorResponse {
+	r, _ := errors.AsType[minio.ErrorResponse](err)
+	return r
+}
+
+// temporaryCodes ask for a retry whatever their HTTP status is.
+var temporaryCodes = []string{
+	"SlowDown", "Throttling", "ThrottlingException", "RequestLimitExceeded", "RequestThrottled", "RequestTimeout",
+	"IncompleteBody", "InternalError", "OperationAborted", "ConditionalRequestConflict",
+}
+
+func temporaryStatus(status int) bool {
+	switch status {
+	case http.StatusNotImplemented, http.StatusHTTPVersionNotSupported, http.StatusInsufficientStorage:
+		return false
+	}
+	return status >= 499 || status == http.StatusRequestTimeout || status == http.StatusTooManyRequests
+}
+
+// temporary reports whether the same request may succeed later.
+func (b *Bucket) temporary(err error) bool {
+	if r := response(err); r.Code != "" || r.StatusCode != 0 {
+		return !isFull(r) && (temporaryStatus(r.StatusCode) || slices.Contains(temporaryCodes, r.Code))
+	}
+	op, _ := errors.AsType[*net.OpError](err)
+	switch {
+	case is[*tls.CertificateVerificationError](err), is[tls.RecordHeaderError](err), errors.Is(err, http.ErrSchemeMismatch):
+		return false
+	case op != nil && slices.Contains([]string{"dial", "proxyconnect", "remote error"}, op.Op), is[*xml.SyntaxError](err):
+		// A store that has answered before is restarting. Otherwise the address is probably wrong.
+		return b.answered.Load()
+	}
+	return is[net.Error](err) || errors.Is(err, errStalled) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF)
+}
+
+func is[E error](err error) bool {
+	_, ok := errors.AsType[E](err)
+	return ok
+}
+
+func isFull(r minio.ErrorResponse) bool {
+	return r.StatusCode == http.StatusInsufficientStorage ||
+		slices.Contains([]string{"XMinioStorageFull", "QuotaExceeded", "XMinioAdminBucketQuotaExceeded"}, r.Code)
+}
+
+// failed translates an error of the S3 client.
+func (b *Bucket) failed(err error) error {
+	switch r := response(err); {
+	case err == nil:
+		return nil
+	case r.Code == minio.NoSuchKey:
+		return ErrNotFound
+	case r.Code == minio.NoSuchBucket:
+		return fmt.Errorf("%w: there is no bucket %s", ErrAbsent, b.bucket)
+	case isFull(r):
+		return fmt.Errorf("%w: %s: %s", ErrFull, b.url, r.Message)
+	case is[net.Error](err):
+		return fmt.Errorf("%w: %w", ErrAbsent, err)
+	}
+	return fmt.Errorf("%s: %w", b.url, err)
+}

@@ -1,0 +1,125 @@
+package repository
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"syscall"
+)
+
+// seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that no blob can stand
+// in for another.
+func (l *Line) seal(name string, plain, buf []byte) []byte {
+	n := l.aead.NonceSize()
+	b := append(buf[:0], make([]byte, n)...)
+	_, _ = rand.Read(b)
+	b = l.enc.EncodeAll(plain, b)
+	return l.aead.Seal(b[:n], b[:n], b[n:], []byte(name))
+}
+
+// put seals and stores a blob, and returns its stored size.
+func (l *Line) put(ctx context.Context, name string, plain []byte) (int, error) {
+	b := l.seal(name, plain, nil)
+	return len(b), l.putSealed(ctx, name, b)
+}
+
+func (l *Line) putSealed(ctx context.Context, name string, b []byte) error {
+	if err := l.blobs.Put(ctx, name, b); err != nil {
+		return fmt.Errorf("write %s: %w", name, err)
+	}
+	return nil
+}
+
+// readBlob is Get with two options that a store may ignore. It reads into buf, which is nil or a buffer, if the
+// blob fits. With uncached it bypasses this machine's caches.
+func readBlob(ctx context.Context, from Blobs, name string, buf []byte, uncached bool) ([]byte, error) {
+	if r, ok := from.(interface {
+		read(ctx context.Context, name string, buf []byte, uncached bool) ([]byte, error)
+	}); ok {
+		return r.read(ctx, name, buf, uncached)
+	}
+	return from.Get(ctx, name)
+}
+
+// decryptOnce reads and authenticates a blob, and returns its compressed content.
+func (l *Line) decryptOnce(ctx context.Context, name string, buf []byte) ([]byte, error) {
+	b, err := readBlob(ctx, l.blobs, name, buf, l.uncached)
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", name, err)
+	}
+	n := l.aead.NonceSize()
+	if len(b) < n+l.aead.Overhead() {
+		return nil, &DamagedError{name, errors.New("it is cut short")}
+	}
+	z, err := l.aead.Open(b[n:n], b[:n], b[n:], []byte(name))
+	if err != nil {
+		return nil, &DamagedError{name, err}
+	}
+	return z, nil
+}
+
+// decrypt is decryptOnce that tells damage from an outage. A blob is damaged only if it fails twice and the
+// repository is reachable after each failure, so a mount that comes and goes is not mistaken for damage. A missing
+// blob is damage if it is required, and ErrNotFound otherwise.
+func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bool) ([]byte, error) {
+	var damage error
+	for range 2 {
+		z, err := l.decryptOnce(ctx, name, buf)
+		switch {
+		case is[*DamagedError](err):
+			damage = err
+		case errors.Is(err, ErrNotFound) && required:
+			damage = &DamagedError{name, ErrNotFound}
+		case unreadable(err) != nil:
+			damage = &DamagedError{name, unreadable(err)}
+		default:
+			return z, err
+		}
+		if err := l.reach(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return nil, damage
+}
+
+// unreadable returns the cause of err if it can concern a single file: a bad sector, a failed checksum of the file
+// system, or a corrupt directory.
+func unreadable(err error) error {
+	for _, errno := range []syscall.Errno{syscall.EIO, syscall.EBADMSG, syscall.EUCLEAN, syscall.EISDIR, syscall.ENOTDIR} {
+		if errors.Is(err, errno) {
+			return errno
+		}
+	}
+	return nil
+}
+
+// unseal reads a blob and appends its content to dst. It also returns the stored size.
+func (l *Line) unseal(ctx context.Context, name string, dst []byte, required bool) (plain []byte, stored int, err error) {
+	buf := newBuffer()
+	defer buf.free()
+	z, err := l.decrypt(ctx, name, buf[:], required)
+	if err != nil {
+		return nil, 0, err
+	}
+	if plain, err = l.dec.DecodeAll(z, dst); err != nil {
+		return nil, 0, &DamagedError{name, err}
+	}
+	return plain, l.sealedSize(z), nil
+}
+
+func (l *Line) sealedSize(compressed []byte) int {
+	return l.aead.NonceSize() + len(compressed) + l.aead.Overhead()
+}
+
+// get returns the content of a blob that may not exist.
+func (l *Line) get(ctx context.Context, name string) ([]byte, error) {
+	b, _, err := l.unseal(ctx, name, nil, false)
+	return b, err
+}
+
+// part returns the content of a blob that a manifest refers to.
+func (l *Line) part(ctx context.Context, name string) ([]byte, error) {
+	b, _, err := l.unseal(ctx, name, nil, true)
+	return b, err
+}
