@@ -39,8 +39,12 @@ func snapshotTime(ctx context.Context, _ bool) (float64, float64, error) {
 	return median(s.took), median(s.read), nil
 }
 
-func newLine(ctx context.Context, dir string) (*repository.Line, error) {
-	r, err := repository.Open(ctx, repository.Folder(dir), "")
+func newLine(ctx context.Context, location string) (*repository.Line, error) {
+	blobs, err := repository.At(location)
+	if err != nil {
+		return nil, err
+	}
+	r, err := repository.Open(ctx, blobs, "")
 	if err != nil {
 		return nil, err
 	}
@@ -92,20 +96,11 @@ func (s *series) change(ctx context.Context, disk string, at []int) error {
 
 // snapshot reads what changed from QEMU, and then makes a snapshot from the same server. Neither finds it in the page cache.
 func (s *series) snapshot(ctx context.Context, disk string, changed []int, line *repository.Line, n repository.New) error {
-	socket := disk + "." + n.Snapshot
-	server := exec.CommandContext(ctx, "qemu-nbd", "--read-only", "--nocache", "--bitmap=changed", "-f", "qcow2", "-k", socket, disk)
-	if err := server.Start(); err != nil {
-		return err
-	}
-	defer func() { _ = server.Process.Kill(); _ = server.Wait() }()
-	from, err := blocks.Dial(ctx, socket, "", "changed")
-	for end := time.Now().Add(10 * time.Second); err != nil && time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
-		from, err = blocks.Dial(ctx, socket, "", "changed")
-	}
+	from, stop, err := serveDisk(ctx, disk, "changed", "--nocache")
 	if err != nil {
 		return err
 	}
-	defer from.Close()
+	defer stop()
 	began, buf := time.Now(), make([]byte, 1<<20)
 	for _, mib := range changed {
 		if _, err := from.ReadAt(buf, int64(mib)<<20); err != nil {
@@ -116,6 +111,28 @@ func (s *series) snapshot(ctx context.Context, disk string, changed []int, line 
 	_, err = line.Write(ctx, n, from)
 	s.took = append(s.took, time.Since(began))
 	return err
+}
+
+// serveDisk opens a qcow2 file through qemu-nbd. With a bitmap only the blocks that it marks count as changed.
+func serveDisk(ctx context.Context, disk, bitmap string, args ...string) (from *blocks.Client, stop func(), err error) {
+	socket := disk + ".nbd"
+	if bitmap != "" {
+		args = append(args, "--bitmap="+bitmap)
+	}
+	server := exec.CommandContext(ctx, "qemu-nbd", append(args, "--read-only", "-f", "qcow2", "-k", socket, disk)...)
+	if err := server.Start(); err != nil {
+		return nil, nil, err
+	}
+	kill := func() { _ = server.Process.Kill(); _ = server.Wait(); _ = os.Remove(socket) }
+	from, err = blocks.Dial(ctx, socket, "", bitmap)
+	for end := time.Now().Add(10 * time.Second); err != nil && time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+		from, err = blocks.Dial(ctx, socket, "", bitmap)
+	}
+	if err != nil {
+		kill()
+		return nil, nil, err
+	}
+	return from, func() { _ = from.Close(); kill() }, nil
 }
 
 // scattered is a disk with data at the start of each GiB. It notes the most memory in use while it is read.

@@ -80,6 +80,16 @@ var benches = []bench{
 	{"storage: 20 snapshots with 1% changed, stored / changes compressed (B)", 1.3, "lower", true, snapshotSize},
 	{"storage: a snapshot with 1% changed / reading the changed blocks (s)", 2, "lower", true, snapshotTime},
 	{"storage: heap during snapshots of 1 TiB / of 100 GiB (B)", 1.5, "lower", true, snapshotMemory},
+	{"backup: first, with read-back / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepFirst)},
+	{"backup: 1% changed, with read-back / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepIncremental)},
+	{"backup: restore, with check / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepCheck, stepFetch)},
+	{"backup: restore, without check / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepFetch)},
+	{"backup: first, bucket at 50 ms / folder (MiB/s)", 0.8, "higher", true, backupSpeed(toBucket, toFolder, stepFirst)},
+	{"backup: 1% changed, bucket at 50 ms / folder (MiB/s)", 0.8, "higher", true, backupSpeed(toBucket, toFolder, stepIncremental)},
+	{"backup: restore, with check, bucket at 50 ms / folder (MiB/s)", 0.8, "higher", true, backupSpeed(toBucket, toFolder, stepCheck, stepFetch)},
+	{"backup: restore, without check, bucket at 50 ms / folder (MiB/s)", 0.8, "higher", true, backupSpeed(toBucket, toFolder, stepFetch)},
+	{"backup: peak memory with a folder, ten times the size / once (B)", 1.5, "lower", true, backupMemory(toFolder)},
+	{"backup: peak memory with a bucket, ten times the size / once (B)", 1.5, "lower", true, backupMemory(toBucket)},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
 	{"elastic: requests a second through an ALB / its configuration in HAProxy by hand", 0.95, "higher", true, throughBalancer("alb", "hand", func(s served) float64 { return s.rate })},
 	{"elastic: p99 through an ALB / its configuration in HAProxy by hand (s)", 1.05, "lower", true, throughBalancer("alb", "hand", func(s served) float64 { return s.p99 })},
@@ -98,7 +108,14 @@ func main() {
 	only := flag.String("only", "", "run the benches whose name matches `regexp`")
 	quick := flag.Bool("quick", false, "short runs, without guests: for trying the program, not for figures")
 	flag.IntVar(&filled, "filled", filled, "`instances` in the full VPC of \"launches\"")
+	flag.Int64Var(&backupMiB, "backup-mib", backupMiB, "`MiB` of files in the volume of \"backup\"")
+	flag.IntVar(&backupRounds, "backup-rounds", backupRounds, "`rounds` of \"backup\"")
+	bucket := flag.String("serve-bucket", "", "internal: serve the bucket of \"backup\" from this `folder`")
 	flag.Parse()
+	if *bucket != "" {
+		fmt.Fprintln(os.Stderr, "bench:", serveBucket(*bucket))
+		os.Exit(1)
+	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(200) // as mica up has it
 	}
