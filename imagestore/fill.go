@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"syscall"
 
 	"github.com/micacloud/mica/internal/atomicfile"
 )
@@ -30,7 +31,7 @@ func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) e
 	}
 	defer discard(tmp)
 	for _, args := range [][]string{
-		{"convert", "-f", "raw", "-O", "qcow2", url, tmp.Name()},
+		{"convert", "-t", fillCache(tmp.Name()), "-f", "raw", "-O", "qcow2", url, tmp.Name()},
 		{"resize", "-q", "-f", "qcow2", tmp.Name(), fmt.Sprintf("%dG", sizeGiB)},
 	} {
 		c := exec.CommandContext(ctx, s.qemu, args...)
@@ -47,6 +48,17 @@ func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) e
 		return err
 	}
 	return nil
+}
+
+// fillCache returns the cache mode with which qemu-img fills a file. Direct writes need less processor time, leave
+// the guests' page cache alone, and do not pile up for the final fsync. Some file systems refuse them.
+func fillCache(path string) string {
+	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_DIRECT, 0)
+	if err != nil {
+		return "unsafe"
+	}
+	_ = f.Close()
+	return "none"
 }
 
 // CreateBacked makes a volume that has what a server of NBD on this host has, and needs that server until Complete, or QEMU's

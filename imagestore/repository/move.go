@@ -92,7 +92,7 @@ func (r *Repository) missingIn(ctx context.Context, to *Repository, folder strin
 			return nil, err
 		}
 		// A power cut before the sync of an earlier copy can leave empty files.
-		f, isFolder := to.blobs.(Folder)
+		f, isFolder := to.blobs.(interface{ isEmpty(name string) bool })
 		have[name] = !isFolder || !f.isEmpty(name)
 	}
 	for name, err := range r.blobs.List(ctx, folder) {

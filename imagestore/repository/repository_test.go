@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -53,7 +54,10 @@ func open(t *testing.T, location, known string) *Repository {
 func small(t *testing.T, location string) *Line {
 	t.Helper()
 	r := open(t, location, "")
-	r.block, r.span, r.blobs = 4096, 16, unsynced{r.blobs}
+	r.block, r.span = 4096, 16
+	if f, ok := r.blobs.(Folder); ok {
+		r.blobs = unsyncedFolder{f}
+	}
 	l, err := r.Line(make([]byte, 32))
 	if err != nil {
 		t.Fatal(err)
@@ -61,10 +65,10 @@ func small(t *testing.T, location string) *Line {
 	return l
 }
 
-// unsynced spares tests the wait for all that this machine writes: none of them cuts its power.
-type unsynced struct{ Blobs }
+// unsyncedFolder spares tests the wait for all that this machine writes: none of them cuts its power.
+type unsyncedFolder struct{ Folder }
 
-func (unsynced) Sync(context.Context) error { return nil }
+func (unsyncedFolder) Sync(context.Context) error { return nil }
 
 // memory is a disk with what changed of it; without any it is all.
 type memory struct {
@@ -232,11 +236,14 @@ func TestDamaged(t *testing.T) {
 // failing stands for a place that fails after so many blobs.
 type failing struct {
 	Blobs
+	mu   sync.Mutex
 	left int
 	err  error
 }
 
 func (f *failing) Put(ctx context.Context, name string, b []byte) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	if f.left--; f.left < 0 {
 		return f.err
 	}
@@ -252,7 +259,7 @@ func TestWriterDies(t *testing.T) {
 		if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: int64(len(data))}, disk(data)); err != nil {
 			t.Fatal(err)
 		}
-		l.blobs = &failing{l.blobs, after, Folder(dir).failed(syscall.ENOSPC)}
+		l.blobs = &failing{Blobs: l.blobs, left: after, err: Folder(dir).failed(syscall.ENOSPC)}
 		next := randomBytes(len(data))
 		_, err := l.Write(t.Context(), New{Snapshot: "b", Parent: "a", Size: int64(len(data))}, disk(next))
 		if err == nil {
