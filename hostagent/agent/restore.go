@@ -6,7 +6,6 @@ import (
 
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/blocks"
-	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
