@@ -100,7 +100,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 			return none, err
 		}
 	}
-	if v.a.snapshots.reads(volume) {
+	if v.a.snapshots.reads(volume) || v.a.completes(want) {
 		return none, boot.ErrNotYet
 	}
 	disk, err := v.disk(ctx, want)
@@ -308,6 +308,8 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	case want.Deleted:
 	case want.From != nil:
 		return a.bring(ctx, want)
+	case want.Fetch && a.cfg.Images != nil:
+		return a.fetchRestored(ctx, want)
 	default:
 		return 0, a.grow(ctx, want)
 	}
