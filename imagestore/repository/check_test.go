@@ -225,6 +225,12 @@ func TestCheckReadsFromTheDisk(t *testing.T) {
 			t.Errorf("%s: %d of %d bytes came from the disk: %v", name, read, got.Read, err)
 		}
 	}
+	for _, buf := range [][]byte{nil, newBuffer()[:]} {
+		_, err := readFile(filepath.Join(dir, "a/b/0000/0000"), syscall.O_DIRECT, buf, false)
+		if e, ok := errors.AsType[*fs.PathError](err); ok && e.Op == "read" {
+			t.Errorf("the buffer is not aligned: %v", err)
+		}
+	}
 	before := input()
 	b, err := readFile(filepath.Join(dir, "a/b/0000/0000"), 0, nil, true)
 	if read := input() - before; err != nil || read < int64(len(b)) {

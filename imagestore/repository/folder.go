@@ -28,12 +28,17 @@ func (f Folder) path(name string) string { return filepath.Join(string(f), filep
 
 // Put writes a blob under another name first, so that no half of one has its name.
 func (f Folder) Put(_ context.Context, name string, b []byte) error {
-	return f.write(name, b, os.Rename)
+	return f.write("", name, b, os.Rename)
+}
+
+// putBeside is Put that fails with ErrAbsent unless the folder has the required file.
+func (f Folder) putBeside(required, name string, b []byte) error {
+	return f.write(required, name, b, os.Rename)
 }
 
 // Create writes a blob unless there is one.
 func (f Folder) Create(_ context.Context, name string, b []byte) error {
-	return f.write(name, b, func(from, to string) error {
+	return f.write("", name, b, func(from, to string) error {
 		if err := os.Link(from, to); err != nil && !errors.Is(err, fs.ErrExist) {
 			return err
 		}
@@ -41,10 +46,12 @@ func (f Folder) Create(_ context.Context, name string, b []byte) error {
 	})
 }
 
-func (f Folder) write(name string, b []byte, rename func(from, to string) error) error {
+func (f Folder) write(required, name string, b []byte, rename func(from, to string) error) error {
 	path := f.path(name)
 	dir := filepath.Dir(path)
-	if _, err := os.Stat(string(f)); err != nil { // not made again: what was mounted there is away
+	if _, err := os.Stat(f.path(required)); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%w: %w; is it mounted?", ErrAbsent, err)
+	} else if err != nil {
 		return f.failed(err)
 	}
 	t, err := os.CreateTemp(dir, temporary)

@@ -123,7 +123,7 @@ func (r *Repository) copyBlobs(ctx context.Context, to *Repository, names []stri
 			return nil
 		}
 		if err == nil {
-			err = to.blobs.Put(ctx, name, b)
+			err = to.putBlob(ctx, name, b)
 		}
 		if err != nil {
 			return fmt.Errorf("copy %s: %w", name, err)

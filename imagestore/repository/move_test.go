@@ -1,6 +1,7 @@
 package repository
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -96,6 +97,27 @@ func TestRemoveTakesTheLeftoversOfADeadWriter(t *testing.T) {
 	must(t, l.Remove(t.Context(), "a"))
 	if left, err := os.ReadDir(dir); len(left) != 1 || err != nil {
 		t.Errorf("left: %v, %v", left, err)
+	}
+}
+
+// unmounting is a disk that unmounts a folder when Write asks what has changed.
+type unmounting struct {
+	memory
+	dir string
+}
+
+func (u unmounting) Changes(ctx context.Context, off, length int64) ([]Extent, error) {
+	if err := errors.Join(os.Rename(u.dir, u.dir+"-away"), os.Mkdir(u.dir, 0o700)); err != nil {
+		return nil, err
+	}
+	return u.memory.Changes(ctx, off, length)
+}
+
+func TestWriteLeavesNothingInABareMountPoint(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "mount")
+	_, err := small(t, dir).Write(t.Context(), New{Snapshot: "a", Size: 4096}, unmounting{disk(randomBytes(4096)), dir})
+	if left, _ := os.ReadDir(dir); !errors.Is(err, ErrAbsent) || len(left) > 0 {
+		t.Errorf("%v, and it left %v", err, left)
 	}
 }
 

@@ -25,10 +25,21 @@ func (l *Line) put(ctx context.Context, name string, plain []byte) (int, error) 
 }
 
 func (l *Line) putSealed(ctx context.Context, name string, b []byte) error {
-	if err := l.blobs.Put(ctx, name, b); err != nil {
+	if err := l.putBlob(ctx, name, b); err != nil {
 		return fmt.Errorf("write %s: %w", name, err)
 	}
 	return nil
+}
+
+// putBlob is Put that never writes into the bare mount point of a folder that was unmounted. Files there would fill
+// the host's own disk, and be hidden from Remove when the folder is back.
+func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
+	if f, ok := r.blobs.(interface {
+		putBeside(required, name string, b []byte) error
+	}); ok {
+		return f.putBeside(marker, name, b)
+	}
+	return r.blobs.Put(ctx, name, b)
 }
 
 // readBlob is Get with two options that a store may ignore. It reads into buf, which is nil or a buffer, if the
@@ -110,12 +121,6 @@ func (l *Line) unseal(ctx context.Context, name string, dst []byte, required boo
 
 func (l *Line) sealedSize(compressed []byte) int {
 	return l.aead.NonceSize() + len(compressed) + l.aead.Overhead()
-}
-
-// get returns the content of a blob that may not exist.
-func (l *Line) get(ctx context.Context, name string) ([]byte, error) {
-	b, _, err := l.unseal(ctx, name, nil, false)
-	return b, err
 }
 
 // part returns the content of a blob that a manifest refers to.
