@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"os"
 	"runtime"
-	"runtime/debug"
 	"runtime/metrics"
 	"sync"
 	"time"
@@ -16,7 +15,7 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// backupMemory compares the peak memory of a backup and a restore of the volume ten times over with that of the
+// backupMemory compares the peak heap of a backup and a restore of the volume ten times over with that of the
 // volume itself. Mica does not deduplicate, so the copies are stored like any other data.
 func backupMemory(side string) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (tenfold, once float64, err error) {
@@ -40,7 +39,7 @@ func backupMemory(side string) func(context.Context, bool) (float64, float64, er
 	}
 }
 
-// cycleMemory returns the peak memory of a backup, its read-back, and a restore whose data QEMU discards.
+// cycleMemory returns the peak heap of a backup, its read-back, and a restore whose data QEMU discards.
 func cycleMemory(ctx context.Context, side string, from repository.Source, size int64) (peak float64, err error) {
 	err = scratch(func(dir string) error {
 		return withLine(ctx, side, dir, func(line *repository.Line) error {
@@ -57,22 +56,23 @@ func cycleMemory(ctx context.Context, side string, from repository.Source, size 
 	return peak, err
 }
 
-// watchMemory samples the memory that the Go runtime holds, garbage included. Stop returns the highest sample.
+// watchMemory samples the live heap, and stop returns the highest sample. Garbage is left out, because a short run
+// ends before it has as much as the collector allows.
 func watchMemory() (stop func() float64) {
-	runtime.GC() // with the second collection below, this empties the pools of earlier runs
-	debug.FreeOSMemory()
-	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	runtime.GC() // with the first collection below, this empties the pools of earlier runs
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	var peak uint64
 	var wg sync.WaitGroup
 	done := make(chan struct{})
 	wg.Go(func() {
 		for {
-			metrics.Read(samples)
-			peak = max(peak, samples[0].Value.Uint64()-samples[1].Value.Uint64())
+			runtime.GC()
+			metrics.Read(live)
+			peak = max(peak, live[0].Value.Uint64())
 			select {
 			case <-done:
 				return
-			case <-time.After(20 * time.Millisecond):
+			case <-time.After(200 * time.Millisecond):
 			}
 		}
 	})
