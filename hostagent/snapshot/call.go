@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -22,14 +23,15 @@ type Caller struct {
 
 // Call performs one operation.
 func (c Caller) Call(ctx context.Context, call *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
-	r, err := openAt(ctx, call.Place, call.Id, call.GetInspect().GetCreate())
+	brief := repository.WithShortRetries(ctx) // the caller reports a repository that is away, and tries again
+	r, err := openAt(brief, call.Place, call.Id, call.GetInspect().GetCreate())
 	if err != nil {
 		return nil, err
 	}
 	out := &agentpb.RepositoryResult{Id: r.ID}
 	switch op := call.Operation.(type) {
 	case *agentpb.RepositoryCall_Inspect_:
-		err = inspect(ctx, r, op.Inspect, out)
+		err = inspect(brief, r, op.Inspect, out)
 	case *agentpb.RepositoryCall_Claim_:
 		err = r.SetOwner(ctx, call.Owner, op.Claim.Previous)
 	case *agentpb.RepositoryCall_GetState:
@@ -68,11 +70,22 @@ func (c Caller) change(ctx context.Context, r *repository.Repository, call *agen
 	return errors.New("this agent does not know the operation: it is older than the server")
 }
 
-func openAt(ctx context.Context, place, id string, create bool) (*repository.Repository, error) {
+// stores has the Blobs of each place, so that the calls of a backup share the connections to a bucket.
+var stores sync.Map
+
+// openAt opens a repository, and so checks that it is still there.
+func openAt(ctx context.Context, place, id string, create bool) (_ *repository.Repository, err error) {
 	blobs, err := repository.At(place)
 	if err != nil {
 		return nil, err
 	}
+	shared, _ := stores.LoadOrStore(place, blobs)
+	blobs = shared.(repository.Blobs)
+	defer func() {
+		if err != nil { // the next call reads the credentials again
+			stores.Delete(place)
+		}
+	}()
 	if id != "" || create {
 		return repository.Open(ctx, blobs, id)
 	}

@@ -52,18 +52,18 @@ func (r *Repository) PutSealedState(ctx context.Context, name string, sealed []b
 	if err := valid(name); err != nil {
 		return err
 	}
-	if err := r.blobs.Put(ctx, states+"/"+name, sealed); err != nil {
+	if err := r.putBlob(ctx, states+"/"+name, sealed); err != nil {
 		return err
 	}
 	return r.blobs.Sync(ctx)
 }
 
-// SealedState returns a saved state as it is stored.
+// SealedState returns a saved state as it is stored, from the disk and not from the page cache.
 func (r *Repository) SealedState(ctx context.Context, name string) ([]byte, error) {
 	if err := valid(name); err != nil {
 		return nil, err
 	}
-	return r.blobs.Get(ctx, states+"/"+name)
+	return readBlob(ctx, r.blobs, states+"/"+name, nil, true)
 }
 
 // DeleteState removes a saved state.
