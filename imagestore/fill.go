@@ -30,8 +30,8 @@ func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) e
 		return full(s.volumeDir(), err)
 	}
 	defer discard(tmp)
-	for _, args := range [][]string{
-		{"convert", "-t", fillCache(tmp.Name()), "-f", "raw", "-O", "qcow2", url, tmp.Name()},
+	for _, args := range [][]string{ // -W and -m keep several direct writes in flight
+		{"convert", "-W", "-m", "16", "-t", fillCache(tmp.Name()), "-f", "raw", "-O", "qcow2", url, tmp.Name()},
 		{"resize", "-q", "-f", "qcow2", tmp.Name(), fmt.Sprintf("%dG", sizeGiB)},
 	} {
 		c := exec.CommandContext(ctx, s.qemu, args...)

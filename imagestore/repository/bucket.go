@@ -19,8 +19,8 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// bucketRequests is the most requests that bulk work keeps in flight. At 50 ms each they move 1.25 GiB of blocks a second.
-const bucketRequests = 128
+// bucketRequests is the most requests that bulk work keeps in flight. At 50 ms each they move 2.5 GiB of blocks a second.
+const bucketRequests = 256
 
 // Bucket is a place in an S3-compatible store. It retries failed requests: see retry.go.
 type Bucket struct {
@@ -35,6 +35,7 @@ type Bucket struct {
 	bucket string
 	prefix string // empty, or ending in /
 	url    string
+	purges bool // deletes also remove old versions, which the owner may be keeping on purpose
 }
 
 // NewBucket opens a bucket by a URL such as s3://bucket/prefix?endpoint=https://s3.example.org&region=eu-1.
@@ -47,9 +48,12 @@ func NewBucket(location string) (*Bucket, error) {
 	}
 	q := u.Query()
 	for k := range q {
-		if k != "endpoint" && k != "region" {
-			return nil, fmt.Errorf("%q: a bucket has an endpoint and a region, and no %q", location, k)
+		if k != "endpoint" && k != "region" && k != "versions" {
+			return nil, fmt.Errorf("%q: the options of a bucket are endpoint, region and versions, not %q", location, k)
 		}
+	}
+	if v := q.Get("versions"); v != "" && v != "keep" && v != "delete" {
+		return nil, fmt.Errorf("%q: versions must be keep or delete", location)
 	}
 	if u.User != nil {
 		return nil, errors.New("a bucket's keys are not in its URL: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
@@ -62,7 +66,7 @@ func NewBucket(location string) (*Bucket, error) {
 	if err != nil || e.Scheme != "http" && e.Scheme != "https" || e.Host == "" || strings.Trim(e.Path, "/") != "" {
 		return nil, fmt.Errorf("%q: an endpoint is such as https://s3.example.org", endpoint)
 	}
-	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location}
+	b := &Bucket{host: e.Host, timing: defaultTiming, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), url: location, purges: q.Get("versions") == "delete"}
 	if b.prefix != "" {
 		b.prefix += "/"
 	}

@@ -103,7 +103,7 @@ func (b *Bucket) tidy(ctx context.Context, folder string) error {
 // A store that refuses, by its policy or an object lock, keeps the versions, and that is not an error. The markers
 // go only after all old versions: without its marker an old version would be current again.
 func (b *Bucket) purge(ctx context.Context, target string) error {
-	if !b.transport.versioned.Load() {
+	if !b.purges || !b.transport.versioned.Load() {
 		return nil
 	}
 	err := b.purgeMatching(ctx, target, func(o minio.ObjectInfo) bool { return !o.IsDeleteMarker && !o.IsLatest })

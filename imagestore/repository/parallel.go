@@ -14,7 +14,7 @@ const (
 	// defaultRequests is the most requests in flight to a store that names no other number, such as a folder.
 	defaultRequests = 16
 	fewestRequests  = 4
-	initialRequests = 32
+	initialRequests = 64
 	// slowRequest is how long a request may take, with its retries, before fewer are sent at once.
 	slowRequest = 2 * time.Second
 )

@@ -60,8 +60,10 @@ func Open(ctx context.Context, blobs Blobs, known string) (*Repository, error) {
 	if known != "" && id != known {
 		return nil, fmt.Errorf("%w: %s has %s, and had %s", ErrAbsent, blobs, id, known)
 	}
-	// Neither fails with options that are constant.
-	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true))
+	// Neither fails with options that are constant. Leaving literals uncoded stores about a tenth more, and saves
+	// processor time that a host's guests need, in backups and in restores.
+	enc, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(writers), zstd.WithLowerEncoderMem(true),
+		zstd.WithNoEntropyCompression(true), zstd.WithEncoderCRC(false))
 	dec, _ := zstd.NewReader(nil, zstd.WithDecoderConcurrency(writers), zstd.WithDecoderMaxMemory(64<<20),
 		zstd.IgnoreChecksum(true)) // GCM has authenticated the data
 	return &Repository{ID: id, blobs: blobs, window: newWindow(requestsOf(blobs)), enc: enc, dec: dec, block: BlockSize, span: spanBlocks}, nil

@@ -109,6 +109,7 @@ func TestDeletesFreeTheSpaceOfAVersionedBucket(t *testing.T) {
 	for _, locked := range []bool{false, true} {
 		s := newTestStore(t)
 		l, b := s.line(t)
+		b.purges = true
 		v := &versions{keys: map[string][]version{}, locked: locked}
 		for i := range 1200 { // three versions of each, so that a batch ends within a key
 			v.add(fmt.Sprintf("mica/a/b/%04x", i/3), false)
@@ -125,6 +126,22 @@ func TestDeletesFreeTheSpaceOfAVersionedBucket(t *testing.T) {
 		}
 		if !locked && len(v.keys) != 2 || len(v.keys["mica/state/10"]) != 2 {
 			t.Errorf("locked %t: %d keys have versions, and state/10 has %v", locked, len(v.keys), v.keys["mica/state/10"])
+		}
+		v.mu.Unlock()
+	}
+}
+
+func TestOldVersionsStayUnlessTheURLSaysOtherwise(t *testing.T) {
+	for option, left := range map[string]int{"": 2, "&versions=keep": 2, "&versions=delete": 0} {
+		s, v := newTestStore(t), &versions{keys: map[string][]version{}}
+		b, err := NewBucket(s.location() + option)
+		must(t, err)
+		v.add("mica/state/1", false)
+		s.set(v.serve)
+		must(t, b.Delete(t.Context(), "state/1"))
+		v.mu.Lock()
+		if got := v.keys["mica/state/1"]; len(got) != left {
+			t.Errorf("%q: the versions are %v, want %d", option, got, left)
 		}
 		v.mu.Unlock()
 	}
