@@ -389,7 +389,7 @@ func TestRequestsAreParallel(t *testing.T) {
 	l, b := s.line(t)
 	l.span = 64
 	blocks := func(r *http.Request) bool { return strings.Contains(r.URL.Path, "/b/0000/") }
-	data := randomBytes(40 * 4096)
+	data := randomBytes(int(l.span) * 4096)
 	s.set(together(t, defaultRequests+1, blocks))
 	write(t, l, New{Snapshot: "a"}, data)
 
