@@ -29,6 +29,7 @@ type runner struct {
 	stuck    time.Time            // since when the open backup has failed to advance
 	blocked  map[string]time.Time // by volume, since when it has waited for its host
 	claimed  string               // the backup for which the owner of the repository was checked
+	untidy   bool                 // a backup has run since maintain was last attempted
 	tidied   string               // the newest backup when maintain last succeeded
 	tidiedAt time.Time
 }
@@ -52,13 +53,17 @@ func (r *runner) step(ctx context.Context) error {
 	}
 	b := open(v)
 	if b == nil && !p.Due.After(time.Now()) {
+		if r.untidy { // backups that take longer than their interval follow each other without a pause
+			r.untidy = false
+			return r.maintain(ctx, v, p)
+		}
 		if err := r.update(ctx, "BeginBackup", begin); err != nil {
 			return err
 		}
 		v, r.stuck, r.blocked = r.DB.Stale(), time.Time{}, nil
 		b = open(v)
 	}
-	if b == nil {
+	if r.untidy = b != nil; b == nil {
 		return r.maintain(ctx, v, p)
 	}
 	err := r.advance(ctx, p, b)
