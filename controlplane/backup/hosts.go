@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/controlplane/dispatch"
 	"github.com/micacloud/mica/controlplane/lifecycle"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
@@ -63,6 +64,9 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 			continue
 		}
 		used, refused := s.tell(ctx, h, use)
+		if errors.Is(refused, dispatch.ErrNoHost) { // it has yet to connect to a new leader, or will soon count as down
+			continue
+		}
 		if refused == nil && (h.Repository != p.Repository || elsewhere()) {
 			if err := s.update(ctx, "UseRepository", func(tx *store.Tx) error { return moved(tx, h.ID, use.Id, used) }); err != nil {
 				return err
