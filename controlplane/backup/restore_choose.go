@@ -60,12 +60,23 @@ func (x *planner) chooseSnapshots(ctx context.Context) error {
 		for _, v := range groups[name] {
 			if s := chosen[v.ID]; s != nil {
 				x.Volumes = append(x.Volumes, RestoredVolume{v.ID, v.Instance, v.Zone, s.ID, max(v.SizeGiB, s.SizeGiB), s.Created})
+				x.checkKey(v, s)
 			} else {
 				x.lose(v)
 			}
 		}
 	}
 	return nil
+}
+
+// checkKey warns of an encrypted snapshot whose blocks could not be read. The key file may still be copied in later.
+func (x *planner) checkKey(v *model.Volume, s *model.Snapshot) {
+	if s.KMSKey == "" {
+		return
+	}
+	if _, err := envelope.DataKey(x.v, x.saved.Keys, s.Key); err != nil {
+		x.Warnings = append(x.Warnings, fmt.Sprintf("%s is encrypted, and does not load until its KMS key is enabled and the key file is in place: %v", describe(v), err))
+	}
 }
 
 // moments returns the sets of snapshots that were taken together of some volumes. Sets that cover more volumes come
