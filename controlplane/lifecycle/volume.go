@@ -56,6 +56,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	case arrives: // it is on its way
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse
+	case v.Restore != "" && r.Impaired != "": // a fetch that failed has left no file, and the host must still make one
 	case v.Attachment != "" && !begins(tx, v.Instance):
 		next.Made = true
 	}
