@@ -9,7 +9,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -43,13 +45,12 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 	}
 	var said bytes.Buffer
 	c.Stdout, c.Stderr = &said, &said
-	if err := c.Start(); err != nil {
+	ended, err := startChild(c)
+	if err != nil {
 		cancel()
 		_ = os.RemoveAll(dir)
 		return v, nil, err
 	}
-	ended := make(chan error, 1)
-	go func() { ended <- c.Wait(); close(ended) }()
 	stop = func() {
 		cancel()
 		<-ended
@@ -67,4 +68,21 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 		case <-time.After(5 * time.Millisecond):
 		}
 	}
+}
+
+// startChild starts a command that is killed when this process ends. A qemu-nbd that outlived it would keep its volume
+// locked for ever. The channel has the command's outcome, and is then closed.
+func startChild(c *exec.Cmd) (<-chan error, error) {
+	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	started, ended := make(chan error), make(chan error, 1)
+	go func() {
+		runtime.LockOSThread() // the kernel sends the signal when the starting thread ends
+		defer runtime.UnlockOSThread()
+		defer close(ended)
+		err := c.Start()
+		if started <- err; err == nil {
+			ended <- c.Wait()
+		}
+	}()
+	return ended, <-started
 }
