@@ -52,6 +52,9 @@ func (p *Process) Exited() bool {
 	}
 }
 
+// ExitCode returns the status of a process that has ended, and -1 if a signal ended it.
+func (p *Process) ExitCode() int { return p.cmd.ProcessState.ExitCode() }
+
 // Ready waits until the server takes calls at an address of plain HTTP. It fails at once if the process ends.
 func (p *Process) Ready(address string, limit time.Duration) error {
 	client := &http.Client{Timeout: limit}

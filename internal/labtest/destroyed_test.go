@@ -22,11 +22,10 @@ func (c *cluster) aHostIsDestroyed(t *testing.T) {
 	if out, err := c.Mica(t.Context(), "s1", "backup", "on", place); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	var said string
-	testkit.Wait(t, deadline, "the first backups", func() bool {
-		said, _ = c.Mica(t.Context(), "s1", "backup", "list")
-		return strings.Count(said, " completed ") == 3 && !strings.Contains(said, " pending ") // both roots and the volume
-	})
+	said, err := c.Mica(t.Context(), "s1", "backup", "now")
+	if err != nil || !strings.Contains(said, "is complete: 3 volumes and 1 image ") { // both roots and the volume
+		t.Fatalf("mica backup now: %q, %v", said, err)
+	}
 	kept := v.written
 	v.write(t, g) // is lost
 	v.written = kept

@@ -11,6 +11,7 @@ type Group string
 // The groups; internal/testrun describes them. It finds a group's tests by looking for these names in the test
 // functions, so a test must name its group in its own body, not in a helper.
 const (
+	GroupBackup    Group = "backup"
 	GroupClients   Group = "clients"
 	GroupConsole   Group = "console"
 	GroupDebian    Group = "debian"

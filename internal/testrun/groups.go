@@ -27,6 +27,11 @@ const install = "deploy/install-packages.sh "
 
 var groups = []group{
 	{
+		name: testkit.GroupBackup, about: "clouds that are destroyed and restored, and backups under seeded faults", minutes: 15,
+		prepare: []string{install + "long-storage"},
+		covers:  []string{"controlplane/backup", "hostagent/snapshot", "imagestore/repository", "internal/backupkey", "internal/backuptest"},
+	},
+	{
 		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, and the SDKs for Go and JavaScript", minutes: 15, parallel: 2,
 		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh"},
 		covers:  []string{"controlplane/ec2", "controlplane/wire", "controlplane/iam", "controlplane/elasticloadbalancing"},

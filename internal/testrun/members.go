@@ -95,7 +95,7 @@ func listPackages(patterns []string) ([]string, error) {
 }
 
 // slowest are the packages that take minutes. They start first, so that the run does not end with one of them and an idle CPU.
-var slowest = []string{"internal/e2e", "internal/clustertest", "hostagent/hypervisor/libvirt", "netplane/kernel", "internal/labtest", "imagestore"}
+var slowest = []string{"internal/e2e", "internal/clustertest", "hostagent/hypervisor/libvirt", "netplane/kernel", "internal/labtest", "internal/backuptest", "imagestore"}
 
 func slowestFirst(packages []string) []string {
 	rank := func(pkg string) int {
