@@ -80,9 +80,9 @@ var groups = []group{
 		covers: []string{"controlplane/autoscaling", "controlplane/balancing", "controlplane/alarm", "controlplane/telemetry", "hostagent/balancer"},
 	},
 	{
-		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes under faults", minutes: 15,
+		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes under faults", minutes: 22,
 		prepare: []string{install + "long-storage"},
-		covers:  []string{"imagestore", "hostagent/snapshot", "hostagent/blockserver"},
+		covers:  []string{"imagestore", "hostagent/snapshot", "hostagent/blockserver", "hostagent/hypervisor"},
 	},
 	{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers", minutes: 10, parallel: 2,
