@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/dispatch"
 	"github.com/micacloud/mica/controlplane/model"
 	"github.com/micacloud/mica/controlplane/store"
 	"github.com/micacloud/mica/internal/backupkey"
@@ -77,6 +78,9 @@ func (s *Service) saveHourly(ctx context.Context) error {
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
+	}
+	if errors.Is(failed, dispatch.ErrNoHost) { // it has yet to connect to a new leader, or will soon count as down
+		return failed
 	}
 	return errors.Join(failed, s.editPlan(ctx, "SaveState", func(p *model.BackupPlan) {
 		if p.Trouble = text(failed); failed == nil {
