@@ -261,9 +261,10 @@ func (m *machine) join(server *machine, zone string) {
 // awaitStatus waits until a host is up and has sent its first status, which has its disk, firmware and repository.
 func (m *machine) awaitStatus(server *machine) {
 	m.t.Helper()
+	onCeph := slices.Contains(m.flags, "--ceph-pool") // such a host reports no disk
 	testkit.Wait(m.t, patience, m.name+" to be up", func() bool {
 		return slices.ContainsFunc(tableRows(server.mica("host", "list")), func(row []string) bool {
-			return slices.Contains(row, m.name) && slices.Contains(row, "up") && slices.Contains(row, "free,")
+			return slices.Contains(row, m.name) && slices.Contains(row, "up") && (onCeph || slices.Contains(row, "free,"))
 		})
 	})
 }
