@@ -73,10 +73,10 @@ func readState(saved []byte, keys func(cluster.BackupInfo) (*seal.Keyring, error
 
 // fetchBackedUpImage imports an image from the repository into this server's store. Other machines fetch it from here.
 func (s *serverProcess) fetchBackedUpImage(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error {
-	images := s.imagesReady.Load()
-	if images == nil {
-		return errors.New("the server is still starting")
+	if err := wait(ctx, func() bool { return s.imagesReady.Load() != nil }); err != nil {
+		return err
 	}
+	images := s.imagesReady.Load()
 	if _, err := images.Get(digest); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}

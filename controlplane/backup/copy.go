@@ -148,7 +148,7 @@ func (s *Service) checkCopy(ctx context.Context, v store.View, p *model.BackupPl
 		}
 	}
 	var checks []*agentpb.RepositoryCall_Check
-	for _, x := range snapshotsOf(v, b.ID) {
+	for _, x := range readable(v, b.ID) {
 		lineKey, err := s.lineKey(v, x)
 		if err != nil {
 			return err

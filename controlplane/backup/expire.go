@@ -56,7 +56,7 @@ func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 			complete++
 			keep = keep || complete <= p.Keep
 		}
-		for _, s := range snapshotsOf(r, b.ID) {
+		for _, s := range readable(r, b.ID) {
 			if v := store.Volumes.Get(r, s.Volume); holdsData(b) && s.Usable() && !covered[s.Volume] && v != nil && v.State != model.VolumeDeleting {
 				covered[s.Volume], keep = true, true
 			}

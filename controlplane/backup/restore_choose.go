@@ -48,7 +48,10 @@ func hasContent(r store.Reader, v *model.Volume) bool {
 func (x *planner) chooseSnapshots(ctx context.Context) error {
 	groups := map[string][]*model.Volume{}
 	for v := range store.Volumes.List(x.v) {
-		if hasContent(x.v, v) {
+		if hasContent(x.v, v) && erased(x.v, v.KMSKey, v.DataKey) {
+			x.reason[v.ID] = "its KMS key was deleted"
+			x.Warnings = append(x.Warnings, describe(v)+" is not restored, because its KMS key was deleted")
+		} else if hasContent(x.v, v) {
 			groups[cmp.Or(v.Instance, v.ID)] = append(groups[cmp.Or(v.Instance, v.ID)], v)
 		}
 	}

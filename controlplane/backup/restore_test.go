@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"errors"
 	"maps"
 	"os"
 	"slices"
@@ -295,5 +296,27 @@ func TestARepositoryWithADamagedIDRestores(t *testing.T) {
 		n, _ := c.restored(c.source(), RestoreOptions{})
 		n.addHost(zoneA)
 		n.wantDisks(c.disks)
+	})
+}
+
+func TestAVolumeWhoseKeyWasDeletedHoldsNothingUp(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		kept, erased := c.addVolume(c.firstHost().ID), c.addVolume(c.firstHost().ID)
+		first := c.on(Settings{})
+		c.change(func(tx *store.Tx) error {
+			const gone = "arn:aws:kms:eu-central-1:111111111111:key/deleted"
+			return errors.Join(edit(tx, store.Volumes, erased, func(v *model.Volume) { v.KMSKey = gone }),
+				edit(tx, store.Snapshots, c.snapshotIn(first, erased).ID, func(s *model.Snapshot) { s.KMSKey = gone }))
+		})
+		wantState(t, c.backUp(), model.BackupComplete)
+		if _, err := c.Verify(t.Context(), "all"); err != nil {
+			t.Error(err)
+		}
+		c.stop()
+		n, plan := c.restored(c.source(), RestoreOptions{})
+		n.addHost(zoneA)
+		if n.wantDisks(map[string][]byte{kept: c.disks[kept]}); !strings.Contains(strings.Join(plan.Warnings, ""), "KMS key was deleted") {
+			t.Errorf("the warnings are %q", plan.Warnings)
+		}
 	})
 }

@@ -28,7 +28,7 @@ const maxTries = 2
 // wanted reports whether backups cover a volume.
 func wanted(r store.Reader, v *model.Volume) bool {
 	h := store.Hosts.Get(r, v.Host)
-	return (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && (h == nil || h.Hypervisor != "sim")
+	return (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !erased(r, v.KMSKey, v.DataKey) && (h == nil || h.Hypervisor != "sim")
 }
 
 // checksAtOnce is how many moments are read back at the same time.

@@ -25,6 +25,17 @@ type finding struct {
 
 var errNoKey = errors.New("its key cannot be used")
 
+// erased reports whether something is encrypted under a KMS key that its account has deleted. Nobody can read it, so
+// backups neither cover it nor count it as a problem.
+func erased(r store.Reader, kmsKey string, dataKey []byte) bool {
+	return kmsKey != "" && envelope.Of(r, dataKey) == nil
+}
+
+// readable returns the snapshots of a backup that are not erased.
+func readable(r store.Reader, backup string) []*model.Snapshot {
+	return slices.DeleteFunc(snapshotsOf(r, backup), func(x *model.Snapshot) bool { return erased(r, x.KMSKey, x.Key) })
+}
+
 // lineKey returns the key that a snapshot's blocks are sealed with.
 func (s *Service) lineKey(r store.Reader, x *model.Snapshot) ([]byte, error) {
 	if x.KMSKey == "" {
@@ -122,7 +133,7 @@ func markDamaged(tx *store.Tx, id, damage string) error {
 // oldestCheck returns when the undamaged part of a backup that was read longest ago was read, at the latest now.
 func oldestCheck(r store.Reader, b *model.Backup, now time.Time) time.Time {
 	times := []time.Time{now}
-	for _, x := range snapshotsOf(r, b.ID) {
+	for _, x := range readable(r, b.ID) {
 		if x.Usable() {
 			times = append(times, x.Verified)
 		}
@@ -189,7 +200,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 		}
 		out.add(b.ID, finding{damage, int64(len(state))})
 	}
-	for _, x := range snapshotsOf(s.DB.Stale(), b.ID) {
+	for _, x := range readable(s.DB.Stale(), b.ID) {
 		if out.Snapshots++; x.Usable() && x.Verified.After(since) {
 			continue
 		}

@@ -3,9 +3,6 @@ package clustertest
 import (
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -22,40 +19,9 @@ var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "
 // released returns the program of a release, built once into the cache of test guests.
 func released(t *testing.T, commit string) string {
 	t.Helper()
-	cache, err := os.UserCacheDir()
-	if dir := os.Getenv("MICA_CACHE"); dir != "" {
-		cache, err = dir, nil
-	} else {
-		cache = filepath.Join(cache, "mica")
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	bin := filepath.Join(cache, "mica-"+commit)
-	if _, err := os.Stat(bin); err == nil {
-		return bin
-	}
-	top, err := exec.Command("git", "rev-parse", "--show-toplevel").Output()
-	if err == nil {
-		err = exec.Command("git", "cat-file", "-e", commit+"^{commit}").Run()
-	}
-	if err != nil {
-		testkit.Skip(t, "an older release is built from the repository's history, which is not here: git fetch --unshallow")
-	}
-	source := t.TempDir()
-	run := func(dir, line string) error {
-		cmd := exec.Command("sh", "-c", line)
-		cmd.Dir = dir
-		cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "TO="+source, "BIN="+bin)
-		if out, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("%s: %w\n%s", line, err, out)
-		}
-		return nil
-	}
-	err = errors.Join(os.MkdirAll(cache, 0o755), run(strings.TrimSpace(string(top)), "git archive "+commit+` | tar -x -C "$TO"`))
-	if err == nil {
-		// No -trimpath: with it, no dependency would be found in the build cache.
-		err = run(source, `go build -ldflags "-w -X main.version=`+commit+`" -o "$BIN.$$" ./cmd/mica && mv "$BIN.$$" "$BIN"`)
+	bin, err := harness.Released(t.Context(), commit)
+	if errors.Is(err, harness.ErrNoHistory) {
+		testkit.Skip(t, err.Error())
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -27,7 +27,7 @@ const install = "deploy/install-packages.sh "
 
 var groups = []group{
 	{
-		name: testkit.GroupBackup, about: "clouds that are destroyed and restored, and backups under seeded faults", minutes: 15,
+		name: testkit.GroupBackup, about: "clouds that are destroyed and restored, and backups under seeded faults", minutes: 18,
 		prepare: []string{install + "long-storage"},
 		covers:  []string{"controlplane/backup", "hostagent/snapshot", "imagestore/repository", "internal/backupkey", "internal/backuptest"},
 	},
