@@ -94,7 +94,8 @@ func printLost(cmd *cobra.Command, s *backup.Status) {
 		}
 	}
 	if lost > 0 {
-		fmt.Fprintf(cmd.OutOrStdout(), "The earlier place is out of reach, with %s and the accounts' own snapshots. If it comes back, `mica backup on` that place recovers them.\n", counted(lost, "backup"))
+		fmt.Fprintf(cmd.OutOrStdout(), "The earlier place is out of reach, with %s and the accounts' own snapshots.\n"+
+			"If it comes back, `mica backup on` that place recovers them.\n", counted(lost, "backup"))
 	}
 }
 

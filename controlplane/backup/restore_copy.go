@@ -109,7 +109,10 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 // imageFor returns an image with the snapshots and the firmware of the original.
 func imageFor(tx *store.Tx, src *source) *model.Image {
 	i := src.instance
-	image := &model.Image{ID: ids.New(ids.Image), Owned: i.Owned, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: "legacy-bios", ENASupport: true, State: lifecycle.ImageAvailable, Created: tx.Now(), OfInstance: i.ID}
+	image := &model.Image{
+		ID: ids.New(ids.Image), Owned: i.Owned, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: "legacy-bios", ENASupport: true,
+		State: lifecycle.ImageAvailable, Created: tx.Now(), OfInstance: i.ID,
+	}
 	image.Name, image.SecureBoot = "restore-"+image.ID, slices.Contains(i.Firmware, model.FirmwareSecureBoot)
 	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
 		image.BootMode = "uefi"

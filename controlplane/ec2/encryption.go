@@ -180,7 +180,7 @@ func usableKey(k *model.KMSKey) error {
 	return nil
 }
 
-// opensVolume refuses a volume whose key cannot be used: no guest could read it.
+// opensVolume refuses a volume that no guest could read: its key cannot be used, or its restore has just begun.
 func opensVolume(c *action.Call, v *model.Volume) error {
 	if err := lifecycle.Usable(v); err != nil || v == nil || v.KMSKey == "" {
 		return err

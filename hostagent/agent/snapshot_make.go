@@ -261,7 +261,8 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 
 // removeFailed frees the blocks of a snapshot that is given up. What remains is removed when the snapshot is deleted.
 func (s *snapshots) removeFailed(ctx context.Context, id string) {
-	if s.place == nil {
+	// Without a server, this host cannot know that the snapshot was not handed to another host, which writes the same folder.
+	if s.place == nil || s.a.control.Load() == nil || s.a.set.Item("snapshot/"+id) == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
@@ -281,8 +282,13 @@ func (s *snapshots) final(want *agentpb.Snapshot, err error) bool {
 		return true
 	}
 	delete(s.begun, want.Id) // the guest's next start waits for it
-	return s.tries[want.Id] >= maxTries || slices.ContainsFunc([]error{repository.ErrFull, repository.ErrAbsent, repository.ErrNotFound, repository.ErrIncomplete, repository.ErrForeign, repository.ErrReadOnly, errNoVolume, snapshot.ErrTooLate},
-		func(x error) bool { return errors.Is(err, x) })
+	return s.tries[want.Id] >= maxTries || slices.ContainsFunc(finalErrors, func(x error) bool { return errors.Is(err, x) })
+}
+
+// finalErrors end a snapshot without another attempt.
+var finalErrors = []error{
+	repository.ErrFull, repository.ErrAbsent, repository.ErrNotFound, repository.ErrIncomplete, repository.ErrForeign, repository.ErrReadOnly,
+	errNoVolume, snapshot.ErrTooLate,
 }
 
 // reading notes that volumes without a guest are read, and what ends that; nil: they are not any more.

@@ -46,7 +46,10 @@ func newSnapshots(a *Agent) *snapshots {
 	s := &snapshots{a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{}, busy: map[string]time.Time{}, collected: map[string]*agentpb.Line{}}
 	if a.cfg.Images != nil {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
-		s.place = &snapshot.Place{Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"), Claim: filepath.Join(dir, "repository-claim.json")}
+		s.place = &snapshot.Place{
+			Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"),
+			Claim: filepath.Join(dir, "repository-claim.json"),
+		}
 		s.maker = &snapshot.Maker{Place: s.place, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)
 		a.exec.Ready = s.ready
