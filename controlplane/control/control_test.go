@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -38,8 +39,8 @@ func TestTimeAlone(t *testing.T) {
 			}
 			return lifecycle.Begin(tx, i, lifecycle.Size{VCPUs: 1, MemoryMiB: 128}, "host-1", "")
 		})
-		ensured := 0
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: time.Second, Ensure: func(*store.Tx) error { ensured++; return nil }}
+		var ensured atomic.Int32
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: time.Second, Ensure: func(*store.Tx) error { ensured.Add(1); return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
 		wg.Go(func() { c.Run(ctx) })
@@ -69,8 +70,8 @@ func TestTimeAlone(t *testing.T) {
 		if u := store.HostUsage.Get(db.Stale(), "host-1"); u != nil && u.Boots != 0 {
 			t.Errorf("the host's capacity is still taken: %+v", u)
 		}
-		if ensured < 2 {
-			t.Errorf("accounts were ensured %d times", ensured)
+		if n := ensured.Load(); n < 2 {
+			t.Errorf("accounts were ensured %d times", n)
 		}
 	})
 }
