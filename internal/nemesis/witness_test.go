@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/consensus"
@@ -89,7 +90,7 @@ type states struct {
 	at     time.Time
 	phases map[string]model.Phase // the furthest that boots were, as of newest
 	hashes map[int64][32]byte     // of some versions, by their number
-	seen   int
+	seen   atomic.Int64
 }
 
 // follow checks a server's state whenever it changes.
@@ -112,7 +113,7 @@ func (s *states) check(server string, v store.View) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.seen++
+	s.seen.Add(1)
 	if v.Version().Rev%64 == 0 { // it is slow, and what differs once goes on to differ
 		s.same(server, v)
 	}

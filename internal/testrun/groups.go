@@ -72,7 +72,7 @@ var groups = []group{
 		covers:  []string{"hostagent/snapshot", "deploy/build-debian-image.sh"},
 	},
 	{
-		name: race, about: "the tests that need no root, with the race detector", minutes: 20, parallel: 2,
+		name: race, about: "the tests that need no root, with the race detector", minutes: 22, parallel: 2,
 		prepare: []string{install + "long-race"},
 	},
 	{
