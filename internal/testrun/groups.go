@@ -47,7 +47,7 @@ var groups = []group{
 		covers:  []string{"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp"},
 	},
 	{
-		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks", minutes: 15,
+		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks", minutes: 11,
 		covers: []string{"hostagent/boot", "hostagent/hypervisor", "hostagent/hostnet", "netplane", "imagestore"},
 	},
 	{
