@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// parseNetworks reads IPv4 networks; an address is one of its own.
+// parseNetworks reads IPv4 networks. A single address is read as a /32.
 func parseNetworks(all []string) (out []netip.Prefix, err error) {
 	for _, s := range all {
 		p, err := netip.ParsePrefix(s)

@@ -183,7 +183,7 @@ func (p *RestorePlan) restoreVolume(tx *store.Tx, id, snapshot string) error {
 	return edit(tx, store.Volumes, id, func(v *model.Volume) { v.Host, v.From, v.Leftovers = "", "", nil })
 }
 
-// notePlan gives the restored cloud an owner id of its own, and writes down what the leader still has to do.
+// notePlan gives the restored cloud its own owner id, and records what the leader still has to do.
 func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) error {
 	return edit(tx, store.BackupPlans, model.BackupPlanID, func(plan *model.BackupPlan) {
 		plan.Place, plan.Repository, plan.Owner, plan.FormerOwner = p.place, p.Repository, ids.New(ids.Cloud), p.found.Owner
