@@ -79,9 +79,9 @@ soak-host: guests node
 soak: soak-host ## (root) all faults: SEEDS clusters or as many as MINUTES allow, RUNS lost hosts, GUESTS guests
 	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(MINUTES) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/nemesis
 	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/clustertest
-	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/consensus
-	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/iam/policy
-	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/apiconformance
+	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/state/consensus
+	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/services/iam/policy
+	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/services/conformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/labtest
 	$(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
 	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
@@ -109,7 +109,7 @@ generate: ## write generated code again; the tree must stay clean
 	$(GO) generate $(PACKAGES)
 
 docs: generate ## write generated documentation again
-	MICA_UPDATE=1 $(GO) test -count=1 ./internal/archtest ./controlplane/apiconformance
+	MICA_UPDATE=1 $(GO) test -count=1 ./internal/archtest ./controlplane/services/conformance
 
 # Without -trimpath, build and test share what they compile: a fresh machine compiles once.
 dist: BUILD_FLAGS = -trimpath

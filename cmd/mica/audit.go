@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/logs"
-	"github.com/micacloud/mica/controlplane/trail"
+	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/imagestore/repository"
 )
 

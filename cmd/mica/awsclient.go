@@ -20,7 +20,7 @@ import (
 	"github.com/spf13/cobra"
 	"gopkg.in/ini.v1"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/redirect"
 )
 

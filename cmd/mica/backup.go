@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/backup"
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 func backupCommand() *cobra.Command {

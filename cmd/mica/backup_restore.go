@@ -15,7 +15,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/snapshot"
 	"github.com/micacloud/mica/internal/backupkey"
 	"github.com/micacloud/mica/internal/seal"

@@ -9,8 +9,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/snapshot"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/backupkey"

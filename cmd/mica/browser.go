@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/console"
-	"github.com/micacloud/mica/controlplane/iam"
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/internal/apierr"
 )
 

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/eventbus"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/trail"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 )
 
 // config holds the settings that an operator can choose. A field's tag names its flag, which is declared in
@@ -140,8 +140,8 @@ func (c *config) now() time.Time { return time.Now().Add(c.ClockOffset) }
 func (c *config) keyFile() string { return cmp.Or(c.KeyFile, filepath.Clean(c.DataDir)+".key") }
 
 // policy is how hosts are chosen.
-func (c *config) policy() schedule.Policy {
-	return schedule.Policy{Strategy: schedule.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5), SpotReserve: c.SpotReserve}
+func (c *config) policy() scheduler.Policy {
+	return scheduler.Policy{Strategy: scheduler.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5), SpotReserve: c.SpotReserve}
 }
 
 // zone returns the full name of a zone, of which the first region's may be given as letters.

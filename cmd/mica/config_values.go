@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/ec2"
+	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/imagestore/repository"
 )
 

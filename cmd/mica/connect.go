@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
-	"github.com/micacloud/mica/controlplane/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/internal/atomicfile"
 	"github.com/micacloud/mica/internal/guestconn"
 )

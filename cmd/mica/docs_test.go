@@ -22,7 +22,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/ec2"
+	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/hostagent/metrics"
 	"github.com/micacloud/mica/internal/testkit"
 )

@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/hostagent/agent"
 )
 

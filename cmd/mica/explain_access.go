@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/iam"
+	"github.com/micacloud/mica/controlplane/services/iam"
 )
 
 func explainAccessCommand() *cobra.Command {

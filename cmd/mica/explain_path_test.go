@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/reach"
+	"github.com/micacloud/mica/controlplane/compute/reach"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/netplane/plan"
 )
 

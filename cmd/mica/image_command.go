@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/download"

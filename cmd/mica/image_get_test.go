@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // An image is fetched once, verified, and found again; a newer one gets a name beside it.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 )
 
 // pathTestMail is not forwarded to the leader, because each server has its own --smtp.

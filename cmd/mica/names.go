@@ -7,7 +7,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/controlplane/balancing"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
 )
 
 // serveNames answers for the names of load balancers until ctx ends.

@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/hostagent/boot"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/quota"
+	"github.com/micacloud/mica/controlplane/compute/quota"
 )
 
 func quotaCommand() *cobra.Command {

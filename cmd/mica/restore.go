@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/atomicfile"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"

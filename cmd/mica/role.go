@@ -4,12 +4,12 @@ import (
 	"encoding/base64"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/iam"
-	"github.com/micacloud/mica/controlplane/instanceconnect"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/server"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/sts"
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/sts"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/control"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/compute/control"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/atomicfile"
 	"github.com/micacloud/mica/internal/pki"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // The operator's account gets a key when it is made, and never another by itself; what an earlier program kept in a file goes on.

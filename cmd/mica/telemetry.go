@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/logs"
-	"github.com/micacloud/mica/controlplane/telemetry"
+	"github.com/micacloud/mica/controlplane/monitor/telemetry"
+	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/hostagent/doctor"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/telemetry"
+	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/hostagent/doctor"
 )
 

@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -77,7 +77,7 @@ type API struct {
 	// ExplainAccess says what decides somebody's call. given has condition keys of the request.
 	ExplainAccess func(v store.View, who, action, resource string, given map[string][]string) (any, error)
 	// Placement is the operator's policy for the hosts.
-	Placement schedule.Policy
+	Placement scheduler.Policy
 	Quotas    Quotas
 	Backups   *backup.Service
 	// Status describes the server, for people.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"regexp"
 
-	"github.com/micacloud/mica/controlplane/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 )
 
 // HostKeys are what a guest's SSH server proves itself by, as cloud-init wrote them on the

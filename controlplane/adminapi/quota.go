@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/quota"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
 

@@ -8,22 +8,22 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/alarm"
-	"github.com/micacloud/mica/controlplane/autoscaling"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/control"
-	"github.com/micacloud/mica/controlplane/dispatch"
-	"github.com/micacloud/mica/controlplane/dlm"
-	"github.com/micacloud/mica/controlplane/elasticloadbalancing"
-	"github.com/micacloud/mica/controlplane/eventbus"
-	"github.com/micacloud/mica/controlplane/iam"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/server"
+	"github.com/micacloud/mica/controlplane/compute/control"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/dlm"
+	"github.com/micacloud/mica/controlplane/services/elbv2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Config is what differs between servers: whom they know, and what is outside of them.
@@ -34,7 +34,7 @@ type Config struct {
 	// Hosts serves agents. The caller sets what it alone knows; the state and how it is confirmed come from here.
 	Hosts     *dispatch.Server
 	Services  services.Deps
-	Placement schedule.Policy
+	Placement scheduler.Policy
 	Front     server.Config
 	Callers   server.Authenticator
 	// Targets are where events may go.
@@ -82,7 +82,7 @@ func New(c Config) (*Server, error) {
 	groups := &autoscaling.Runner{Registry: s.Registry, Log: c.Log}
 	forecasts := autoscaling.Forecaster{Metrics: c.Services.CloudWatch.Metrics}
 	policies := &dlm.Runner{Registry: s.Registry, Access: &iam.Access{}, Log: c.Log}
-	nodes := elasticloadbalancing.Nodes{PublicPool: c.Services.EC2.PublicPool}
+	nodes := elbv2.Nodes{PublicPool: c.Services.EC2.PublicPool}
 	market := services.Market(c.Services)
 	loops := &control.Control{
 		DB: s.DB, Log: c.Log, Now: c.Now, Resync: lookEvery, Ensure: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement,

@@ -3,9 +3,9 @@ package assembly
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // collector gives /metrics the state of the log and how full hosts are, as this server knows them.

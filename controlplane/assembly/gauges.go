@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/autoscaling"
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/metric"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // gauges returns a control loop that writes, each minute, the metrics that follow from the state.

@@ -19,12 +19,12 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/eventbus"
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/snapshot"
 	repo "github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/backupkey"

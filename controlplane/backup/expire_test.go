@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 func TestBackupsExpireWhenTheNextIsAlwaysDue(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Problems says what is wrong with the backups. The texts stay the same as long as their causes do, because every

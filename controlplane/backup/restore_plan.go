@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/backupkey"
 	"github.com/micacloud/mica/internal/seal"
 	"github.com/micacloud/mica/proto/agentpb"

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // A host refuses to make the file of a volume that counts as made, because it takes the file for lost.

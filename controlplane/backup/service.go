@@ -13,11 +13,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/backupkey"
 	"github.com/micacloud/mica/internal/seal"
@@ -41,7 +41,7 @@ type Service struct {
 	Keys *seal.Keyring
 	// Operator is the account and region that receive events about backups.
 	Operator  model.Owned
-	Placement schedule.Policy
+	Placement scheduler.Policy
 	// Registry has EC2's actions, for restoring an instance as a copy.
 	Registry *wire.Registry[*action.Call]
 	// WriteState writes what a restore begins with, and ReadState reads the rows of that again.

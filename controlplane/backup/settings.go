@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/backupkey"
 	"github.com/micacloud/mica/internal/ids"

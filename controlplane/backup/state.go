@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/dispatch"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/backupkey"
 	"github.com/micacloud/mica/proto/agentpb"
 )

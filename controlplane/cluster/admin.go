@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/pki"
 )

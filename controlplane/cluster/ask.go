@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/micacloud/mica/controlplane/consensus"
+	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
 // asker shares questions: whoever asks while one is on its way waits for the next, which

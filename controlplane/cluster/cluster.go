@@ -14,8 +14,8 @@ import (
 
 	"google.golang.org/grpc/peer"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
 	"github.com/micacloud/mica/internal/redirect"

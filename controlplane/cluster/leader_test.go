@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus"
+	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
 // rumour is who leads as a test says.

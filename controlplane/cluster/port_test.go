@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus"
+	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
 	"github.com/micacloud/mica/internal/testkit"

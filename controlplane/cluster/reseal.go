@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Reseal works while this server leads: what is readable in the state, as earlier versions wrote it, or sealed by a key that another

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/atomicfile"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"

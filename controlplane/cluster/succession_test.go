@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/bench/raftbench"
 	"github.com/micacloud/mica/internal/pki"
 )

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/atomicfile"
 )

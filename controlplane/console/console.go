@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/sts/issuer"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/services/sts/issuer"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Config is what the console stands on.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // byIssuer is what somebody signs in with for whom an issuer of OpenID Connect vouches: a role, and the issuer's token.

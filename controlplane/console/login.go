@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // codeLife is how long a link of `mica console-login` is good, once.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/reach"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/reach"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 const (

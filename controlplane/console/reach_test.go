@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Instances that no rule tells apart share a line; one that a rule names has its own.

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // PathSessions is where the operator's socket keeps the list of sessions: the leader does.

@@ -6,9 +6,9 @@ import (
 	"net/netip"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
 

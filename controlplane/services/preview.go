@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/url"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
 

@@ -1,31 +1,31 @@
 // Package services has the list of AWS services that Mica answers. A new one is a folder of
-// handlers with a Register function, and a line here: the front, the laws of package apiconformance,
+// handlers with a Register function, and a line here: the front, the laws of package conformance,
 // the import law and the coverage page follow from the registry.
 package services
 
 import (
-	"github.com/micacloud/mica/controlplane/acm"
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/alarm"
-	"github.com/micacloud/mica/controlplane/autoscaling"
-	"github.com/micacloud/mica/controlplane/cloudtrail"
-	"github.com/micacloud/mica/controlplane/cloudwatch"
-	"github.com/micacloud/mica/controlplane/dlm"
-	"github.com/micacloud/mica/controlplane/ebs"
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/elasticloadbalancing"
-	"github.com/micacloud/mica/controlplane/events"
-	"github.com/micacloud/mica/controlplane/iam"
-	"github.com/micacloud/mica/controlplane/instanceconnect"
-	"github.com/micacloud/mica/controlplane/kms"
-	"github.com/micacloud/mica/controlplane/logs"
-	"github.com/micacloud/mica/controlplane/quota"
-	"github.com/micacloud/mica/controlplane/rbin"
-	"github.com/micacloud/mica/controlplane/servicequotas"
-	"github.com/micacloud/mica/controlplane/sns"
-	"github.com/micacloud/mica/controlplane/ssm"
-	"github.com/micacloud/mica/controlplane/sts"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/services/acm"
+	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/cloudtrail"
+	"github.com/micacloud/mica/controlplane/services/cloudwatch"
+	"github.com/micacloud/mica/controlplane/services/dlm"
+	"github.com/micacloud/mica/controlplane/services/ebsdirect"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/elbv2"
+	"github.com/micacloud/mica/controlplane/services/eventbridge"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/kms"
+	"github.com/micacloud/mica/controlplane/services/logs"
+	"github.com/micacloud/mica/controlplane/services/rbin"
+	"github.com/micacloud/mica/controlplane/services/servicequotas"
+	"github.com/micacloud/mica/controlplane/services/sns"
+	"github.com/micacloud/mica/controlplane/services/ssm"
+	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -38,8 +38,8 @@ type Deps struct {
 
 	CloudTrail cloudtrail.Deps
 	CloudWatch cloudwatch.Deps
-	Events     events.Deps
-	EBS        ebs.Deps
+	Events     eventbridge.Deps
+	EBS        ebsdirect.Deps
 	Logs       *logs.Writer
 	SNS        sns.Deps
 }
@@ -60,14 +60,14 @@ func New(d Deps) *wire.Registry[*action.Call] {
 	cloudwatch.Register(r, d.CloudWatch)
 	logs.Register(r, d.Logs)
 	cloudtrail.Register(r, d.CloudTrail)
-	events.Register(r, d.Events)
+	eventbridge.Register(r, d.Events)
 	servicequotas.Register(r, &quota.Limits{All: ec2.Quotas(), Cloud: d.EC2.Quotas})
-	ebs.Register(r, d.EBS)
+	ebsdirect.Register(r, d.EBS)
 	rbin.Register(r)
 	dlm.Register(r)
 	acm.Register(r)
 	sns.Register(r, d.SNS, d.CloudWatch.Actions)
-	elasticloadbalancing.Register(r, elasticloadbalancing.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions}, d.EC2.Parameter)
+	elbv2.Register(r, elbv2.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions}, d.EC2.Parameter)
 	autoscaling.Register(r, d.CloudWatch.Actions, d.CloudWatch.Metrics)
 	return r
 }

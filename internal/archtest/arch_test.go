@@ -53,35 +53,11 @@ func packages(t *testing.T) []pkg {
 	return all
 }
 
-// law is Rules with the services by name.
-func law(all []pkg) []Rule {
-	var services []string
-	for _, p := range all {
-		if Relative(p.ImportPath) != "controlplane/services" {
-			continue
-		}
-		for _, imp := range p.Imports {
-			if name := Relative(imp); name != "controlplane/action" && name != "controlplane/wire" {
-				services = append(services, name+"/...")
-			}
-		}
-	}
-	out := slices.Clone(Rules)
-	for i, r := range out {
-		if slices.Contains(r.From, Service) {
-			out[i].From = services
-		}
-	}
-	return out
-}
-
 // TestImports checks every import against the law.
 func TestImports(t *testing.T) {
-	all := packages(t)
-	rules := law(all)
-	for _, p := range all {
+	for _, p := range packages(t) {
 		for _, imp := range p.Imports {
-			for _, r := range rules {
+			for _, r := range Rules {
 				if r.Bound(Relative(p.ImportPath)) && r.Denies(Relative(imp)) && Relative(imp) != Relative(p.ImportPath) {
 					t.Errorf("%s imports %s: %s", Relative(p.ImportPath), imp, r.Reason)
 				}
@@ -92,22 +68,24 @@ func TestImports(t *testing.T) {
 
 // TestLawBites proves that a breach is seen.
 func TestLawBites(t *testing.T) {
-	rules := law(packages(t))
 	for _, c := range []struct{ from, imp string }{
-		{"hostagent/agent", "controlplane/model"},
-		{"controlplane/ec2", "controlplane/consensus"},
-		{"controlplane/sts", "controlplane/server"},
-		{"controlplane/model", "internal/ids"},
+		{"hostagent/agent", "controlplane/state/model"},
+		{"controlplane/services/ec2", "controlplane/state/consensus"},
+		{"controlplane/services/sts", "controlplane/api/server"},
+		{"controlplane/state/model", "internal/ids"},
+		{"controlplane/state/store", "controlplane/compute/lifecycle"},
+		{"controlplane/compute/dispatch", "controlplane/api/server"},
+		{"controlplane/api/server", "controlplane/services/iam"},
 		{"cmd/mica", "github.com/hashicorp/raft"},
 		{"hostagent/dhcp", "github.com/vishvananda/netlink"},
-		{"controlplane/store", "controlplane/ec2"},
+		{"controlplane/state/store", "controlplane/services/ec2"},
 	} {
-		if !slices.ContainsFunc(rules, func(r Rule) bool { return r.Bound(c.from) && r.Denies(c.imp) }) {
+		if !slices.ContainsFunc(Rules, func(r Rule) bool { return r.Bound(c.from) && r.Denies(c.imp) }) {
 			t.Errorf("%s may import %s", c.from, c.imp)
 		}
 	}
-	if slices.ContainsFunc(rules, func(r Rule) bool {
-		return r.Bound("controlplane/consensus") && r.Denies("github.com/hashicorp/raft")
+	if slices.ContainsFunc(Rules, func(r Rule) bool {
+		return r.Bound("controlplane/state/consensus") && r.Denies("github.com/hashicorp/raft")
 	}) {
 		t.Error("consensus may not import raft")
 	}
@@ -120,7 +98,7 @@ func TestDocs(t *testing.T) {
 		if p.Doc == "" {
 			t.Errorf("%s has no package comment", rel)
 		}
-		if strings.HasPrefix(rel, "controlplane/wire/gen") || rel == "proto/agentpb" {
+		if strings.HasPrefix(rel, "controlplane/api/wire/gen") || rel == "proto/agentpb" {
 			continue // generated: their names are the models' own
 		}
 		for _, f := range p.GoFiles {
@@ -246,7 +224,11 @@ func TestDiagram(t *testing.T) {
 		if len(r.Except) > 0 {
 			who += " except " + strings.Join(r.Except, ", ")
 		}
-		fmt.Fprintf(&b, "| %s | %s | %s |\n", who, strings.Join(r.Deny, ", "), r.Reason)
+		what := strings.Join(r.Deny, ", ")
+		if len(r.Allow) > 0 {
+			what += " except " + strings.Join(r.Allow, ", ")
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", who, what, r.Reason)
 	}
 	file := filepath.Join(repo(t), "docs", "imports.md")
 	if os.Getenv("MICA_UPDATE") == "1" {

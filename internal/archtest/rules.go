@@ -17,12 +17,11 @@ type Rule struct {
 	From   []string // who is bound
 	Except []string // of these, who is not
 	Deny   []string // what they must not import
+	Allow  []string // exceptions to Deny
 	Reason string
 }
 
-// Service, as a pattern, is every package that has the actions of an AWS service: those that
-// package services lists.
-const Service = "(each service)"
+const layers = "the control plane's layers are state, monitor, compute, api and services, and each imports only the earlier ones"
 
 // Rules is the import law.
 var Rules = []Rule{
@@ -34,27 +33,35 @@ var Rules = []Rule{
 		Reason: "the network takes plain values, so that it can be tested and explained without an agent"},
 	{From: []string{"imagestore/..."}, Deny: []string{"hostagent/...", "netplane/...", "proto/..."},
 		Reason: "images are files with digests; who asks for them is not their business"},
-	{From: []string{"controlplane/model"}, Deny: []string{"controlplane/...", "internal/...", "proto/..."},
+	{From: []string{"controlplane/state/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/..."},
+		Reason: layers},
+	{From: []string{"controlplane/monitor/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/...", "controlplane/monitor/..."},
+		Reason: layers},
+	{From: []string{"controlplane/compute/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/...", "controlplane/monitor/...", "controlplane/compute/..."},
+		Reason: layers},
+	{From: []string{"controlplane/api/..."}, Deny: []string{"controlplane/services/...", "controlplane/adminapi/...", "controlplane/assembly/...", "controlplane/backup/..."},
+		Reason: layers},
+	{From: []string{"controlplane/state/model"}, Deny: []string{"controlplane/...", "internal/...", "proto/..."}, Allow: []string{"internal/arn"},
 		Reason: "rows are what everything else shares: whatever they imported, everything would"},
-	{From: []string{"controlplane/store/..."}, Deny: []string{"controlplane/consensus/...", "controlplane/ec2/...", "controlplane/wire/...", "controlplane/server/...", "controlplane/lifecycle/...", "proto/..."},
+	{From: []string{"controlplane/state/store/..."}, Deny: []string{"controlplane/state/consensus/...", "controlplane/services/ec2/...", "controlplane/api/wire/...", "controlplane/api/server/...", "controlplane/compute/lifecycle/...", "proto/..."},
 		Reason: "what every replica applies must not depend on who asked for it"},
-	{From: []string{Service}, Deny: []string{"controlplane/consensus/...", "controlplane/dispatch/...", "controlplane/control/...", "controlplane/server/...", "controlplane/cluster/..."},
+	{From: []string{"controlplane/services/..."}, Except: []string{"controlplane/services/servicetest", "controlplane/services/conformance"}, Deny: []string{"controlplane/state/consensus/...", "controlplane/compute/dispatch/...", "controlplane/compute/control/...", "controlplane/api/server/...", "controlplane/cluster/..."},
 		Reason: "an action is a function over a transaction: it never sees leadership, agents or HTTP"},
-	{From: []string{"controlplane/console"}, Deny: []string{"controlplane/ec2/...", "controlplane/iam/...", "controlplane/wire/...", "controlplane/adminapi/...", "controlplane/cluster/..."},
+	{From: []string{"controlplane/console"}, Deny: []string{"controlplane/services/ec2/...", "controlplane/services/iam/...", "controlplane/api/wire/...", "controlplane/adminapi/...", "controlplane/cluster/..."},
 		Reason: "the web console's pages ask the API, like every client: a second way to the data would need its own checks"},
-	{From: []string{"controlplane/lifecycle"}, Deny: []string{"controlplane/ec2/...", "controlplane/dispatch/...", "controlplane/control/...", "controlplane/consensus/...", "controlplane/wire/..."},
+	{From: []string{"controlplane/compute/lifecycle"}, Deny: []string{"controlplane/services/ec2/...", "controlplane/compute/dispatch/...", "controlplane/compute/control/...", "controlplane/state/consensus/...", "controlplane/api/wire/..."},
 		Reason: "what becomes of an instance is decided in one place that actions, dispatch and control share"},
-	{From: []string{"controlplane/server", "controlplane/dispatch", "controlplane/adminapi", "controlplane/control", "controlplane/consensus"}, Deny: []string{"controlplane/cluster/..."},
+	{From: []string{"controlplane/api/server", "controlplane/compute/dispatch", "controlplane/adminapi", "controlplane/compute/control", "controlplane/state/consensus"}, Deny: []string{"controlplane/cluster/..."},
 		Reason: "how servers reach each other is plugged in: everything else works for one server alone, and is tested so"},
-	{From: []string{"controlplane/wire/..."}, Deny: []string{"controlplane/store/...", "controlplane/ec2/...", "controlplane/consensus/..."},
+	{From: []string{"controlplane/api/wire/..."}, Deny: []string{"controlplane/state/store/...", "controlplane/services/ec2/...", "controlplane/state/consensus/..."},
 		Reason: "protocols know types, not what the actions do"},
-	{From: []string{"controlplane/reach"}, Deny: []string{"controlplane/wire/...", "controlplane/ec2/...", "controlplane/lifecycle/...", "controlplane/server/...", "netplane/...", "hostagent/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand", "time"},
+	{From: []string{"controlplane/compute/reach"}, Deny: []string{"controlplane/api/wire/...", "controlplane/services/ec2/...", "controlplane/compute/lifecycle/...", "controlplane/api/server/...", "netplane/...", "hostagent/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand", "time"},
 		Reason: "whether something can be reached is worked out from rows alone"},
-	{From: []string{"controlplane/iam/policy"}, Deny: []string{"controlplane/...", "internal/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"},
+	{From: []string{"controlplane/services/iam/policy"}, Deny: []string{"controlplane/...", "internal/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"}, Allow: []string{"internal/arn"},
 		Reason: "what a policy allows follows from the policy and the request alone, for real calls and simulated ones alike"},
-	{From: []string{"controlplane/schedule"}, Deny: []string{"controlplane/store/...", "controlplane/wire/...", "controlplane/ec2/...", "controlplane/server/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"},
+	{From: []string{"controlplane/compute/scheduler"}, Deny: []string{"controlplane/state/store/...", "controlplane/api/wire/...", "controlplane/services/ec2/...", "controlplane/api/server/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"},
 		Reason: "placement is a pure function, so that it can be explained and replayed"},
-	{From: []string{"controlplane/autoscaling/rules"}, Deny: []string{"controlplane/store/...", "controlplane/wire/...", "controlplane/ec2/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"},
+	{From: []string{"controlplane/services/autoscaling/rules"}, Deny: []string{"controlplane/state/store/...", "controlplane/api/wire/...", "controlplane/services/ec2/...", "proto/...", "os", "os/exec", "net", "net/http", "math/rand", "math/rand/v2", "crypto/rand"},
 		Reason: "what a group does next follows from its state and the time, so that a week of it can be tried in a second"},
 	{From: []string{"netplane/plan"}, Deny: []string{"os", "os/exec", "net/http", "syscall", "golang.org/x/sys/...", "math/rand", "math/rand/v2", "crypto/rand"},
 		Reason: "the network plan is a pure function of what is wanted"},
@@ -62,17 +69,17 @@ var Rules = []Rule{
 		Reason: "the lab knows Mica as its users do, by commands and their flags: what it breaks must not be part of it"},
 	{From: []string{"controlplane/...", "hostagent/...", "netplane/...", "imagestore/..."}, Deny: []string{"deploy/..."},
 		Reason: "Mica runs on machines; it does not know that some are the lab's"},
-	{From: []string{"..."}, Except: []string{"controlplane/consensus/...", "internal/bench/raftbench"}, Deny: []string{"github.com/hashicorp/raft", "github.com/hashicorp/raft-wal"},
+	{From: []string{"..."}, Except: []string{"controlplane/state/consensus/...", "internal/bench/raftbench"}, Deny: []string{"github.com/hashicorp/raft", "github.com/hashicorp/raft-wal"},
 		Reason: "raft has one importing package: its traps are handled once"},
-	{From: []string{"..."}, Except: []string{"controlplane/telemetry", "internal/bench"}, Deny: []string{"github.com/VictoriaMetrics/..."},
+	{From: []string{"..."}, Except: []string{"controlplane/monitor/telemetry", "internal/bench"}, Deny: []string{"github.com/VictoriaMetrics/..."},
 		Reason: "the engines of metrics and logs promise no stable API: one package has to follow them, and the benchmark that has one as its baseline"},
-	{From: []string{"..."}, Except: []string{"controlplane/store/..."}, Deny: []string{"controlplane/store/tree"},
+	{From: []string{"..."}, Except: []string{"controlplane/state/store/..."}, Deny: []string{"controlplane/state/store/tree"},
 		Reason: "how rows are kept is the store's business, and can be changed there alone"},
 	{From: []string{"..."}, Except: []string{"hostagent/hypervisor/libvirt/..."}, Deny: []string{"github.com/digitalocean/go-libvirt", "libvirt.org/go/libvirtxml"},
 		Reason: "libvirt is behind the hypervisor port"},
 	{From: []string{"..."}, Except: []string{"netplane/kernel/..."}, Deny: []string{"github.com/vishvananda/netlink", "github.com/coreos/go-iptables/..."},
 		Reason: "only one package changes the kernel's network"},
-	{From: []string{"..."}, Except: []string{"controlplane/store", "proto/agentpb"}, Deny: []string{"unsafe"},
+	{From: []string{"..."}, Except: []string{"controlplane/state/store", "proto/agentpb"}, Deny: []string{"unsafe"},
 		Reason: "rows are decoded by address, for speed; all other code that is written by hand keeps Go's memory safety"},
 	{From: []string{"..."}, Deny: []string{"github.com/aws/..."},
 		Reason: "clients' libraries belong to the clients' tests, in a module of their own"},
@@ -85,7 +92,7 @@ func (r Rule) Bound(pkg string) bool {
 
 // Denies says whether the rule forbids the import path imp, relative for packages of
 // this module.
-func (r Rule) Denies(imp string) bool { return anyMatch(r.Deny, imp) }
+func (r Rule) Denies(imp string) bool { return anyMatch(r.Deny, imp) && !anyMatch(r.Allow, imp) }
 
 func anyMatch(patterns []string, p string) bool {
 	for _, pattern := range patterns {

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/harness"

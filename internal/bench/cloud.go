@@ -16,7 +16,7 @@ import (
 
 	"github.com/micacloud/mica/internal/harness"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 )
 
 // prefix of this program's names on the host.

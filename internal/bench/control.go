@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/wire/wirebench"
+	"github.com/micacloud/mica/controlplane/api/wire/wirebench"
 	"github.com/micacloud/mica/hostagent/imds/imdsbench"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/bench/apibench"

@@ -15,11 +15,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/alarm"
-	"github.com/micacloud/mica/controlplane/metric"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/telemetry"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/monitor/telemetry"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // served is what wrk has seen, as medians of some rounds.

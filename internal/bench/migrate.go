@@ -15,7 +15,7 @@ import (
 
 	"github.com/micacloud/mica/internal/harness"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
 )
 

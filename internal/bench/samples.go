@@ -16,9 +16,9 @@ import (
 	"github.com/VictoriaMetrics/VictoriaMetrics/lib/prompb"
 	"github.com/VictoriaMetrics/VictoriaMetrics/lib/storage"
 
-	"github.com/micacloud/mica/controlplane/metric"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/telemetry"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/monitor/telemetry"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 func ofGuest(n int, name string) metric.Series {

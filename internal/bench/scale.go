@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/schedule"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/internal/bench/ec2bench"
 	"github.com/micacloud/mica/internal/bench/placebench"
 )
@@ -19,7 +19,7 @@ const seed = 7
 func placements(quick bool, hosts, others int) (ours, baseline float64, err error) {
 	clouds := make([]*placebench.Cloud, 2)
 	for i, n := range []int{hosts, others} {
-		if clouds[i], err = placebench.NewCloud(pick(quick, n/50, n), seed, schedule.Policy{}); err != nil {
+		if clouds[i], err = placebench.NewCloud(pick(quick, n/50, n), seed, scheduler.Policy{}); err != nil {
 			return 0, 0, err
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
 )

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/apiconformance"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/services/conformance"
 	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -28,7 +28,7 @@ func TestAccountsAreApart(t *testing.T) {
 		t.Errorf("the log does not tell of the account, or tells its secret:\n%s", log)
 	}
 	tiny := guestimg.Tiny(t)
-	w := apiconformance.World{
+	w := conformance.World{
 		Private: strings.TrimSpace(m.CLI("image", "import", tiny, "--name", "private", "--public=false")),
 		Shared:  strings.TrimSpace(m.CLI("image", "import", tiny, "--name", "shared")),
 		KeyName: "admin", GroupName: "web",
@@ -64,11 +64,11 @@ func TestAccountsAreApart(t *testing.T) {
 	}
 	m.waitState(t, m.only(t), "running")
 	other.waitState(t, other.only(t), "running")
-	apiconformance.CheckForeign(t, registry, w)
+	conformance.CheckForeign(t, registry, w)
 }
 
 // caller makes calls as an account.
-func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(string, url.Values) apiconformance.Answer {
+func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(string, url.Values) conformance.Answer {
 	services := map[string]*wire.Service{}
 	for a := range registry.Actions() {
 		if services[a.Name] == nil || a.Of.Name == "ec2" { // other services have a DescribeTags too
@@ -76,12 +76,12 @@ func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(s
 		}
 	}
 	code := regexp.MustCompile(`<Code>([^<]*)</Code>`)
-	return func(name string, form url.Values) apiconformance.Answer {
+	return func(name string, form url.Values) conformance.Answer {
 		status, body, err := m.Post(services[name].Name, services[name].Version, name, form)
 		if err != nil {
 			t.Fatal(err)
 		}
-		out := apiconformance.Answer{Status: status, Text: string(body)}
+		out := conformance.Answer{Status: status, Text: string(body)}
 		if m := code.FindSubmatch(body); status != 200 && m != nil {
 			out.Code = string(m[1])
 		}

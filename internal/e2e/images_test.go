@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/model"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/internal/diskfile"
 	"github.com/micacloud/mica/internal/guestimg"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/iam"
+	"github.com/micacloud/mica/controlplane/services/iam"
 )
 
 // codes gives Python the codes of an MFA device. The first two are of the past, so that the next ones need no waiting.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 )
 
 // Form returns the form of an action of the query protocol. params are names and values in turn.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/harness"
 )
 

@@ -21,7 +21,7 @@ import (
 
 	"github.com/micacloud/mica/internal/harness"
 
-	"github.com/micacloud/mica/controlplane/auth"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"

@@ -17,11 +17,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/control"
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/control"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/simnet"
 )
 

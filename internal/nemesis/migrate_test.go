@@ -8,10 +8,10 @@ import (
 	"net"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
@@ -162,7 +162,7 @@ func (c *cluster) migrate(id, to string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
 	return l.node().Update(ctx, store.Meta{Action: "MigrateInstance", Actor: "nemesis"}, func(tx *store.Tx) error {
-		_, err := lifecycle.Migrate(tx, id, to, "nemesis", schedule.Policy{})
+		_, err := lifecycle.Migrate(tx, id, to, "nemesis", scheduler.Policy{})
 		return err
 	})
 }
@@ -180,7 +180,7 @@ func (s *script) drain(a words) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
 	return s.c.leader().node().Update(ctx, store.Meta{Action: "DrainHost", Actor: "nemesis"}, func(tx *store.Tx) error {
-		_, err := lifecycle.Evacuate(tx, h.id, schedule.Policy{})
+		_, err := lifecycle.Evacuate(tx, h.id, scheduler.Policy{})
 		return err
 	})
 }

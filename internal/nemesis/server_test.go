@@ -16,18 +16,18 @@ import (
 
 	"google.golang.org/grpc"
 
-	"github.com/micacloud/mica/controlplane/action"
+	"github.com/micacloud/mica/controlplane/api/action"
+	front "github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/assembly"
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/consensus/simdisk"
-	"github.com/micacloud/mica/controlplane/dispatch"
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/eventbus"
-	"github.com/micacloud/mica/controlplane/model"
-	front "github.com/micacloud/mica/controlplane/server"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // server is one `mica server`: what it keeps, and the process that runs or does not.

@@ -9,12 +9,12 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/dispatch"
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
@@ -126,7 +126,7 @@ func (c *cluster) untold(v store.View) (why []string) {
 
 // room says that some host has room for a lost instance.
 func room(v store.Reader, i *model.Instance, b *model.Boot) bool {
-	place, _ := schedule.Place(lifecycle.View(v, i.Region, schedule.Policy{}), schedule.Request{
+	place, _ := scheduler.Place(lifecycle.View(v, i.Region, scheduler.Policy{}), scheduler.Request{
 		Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB, Min: 1, Max: 1,
 	})
 	return len(place.Assignments) > 0

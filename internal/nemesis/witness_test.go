@@ -9,10 +9,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/consensus"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
@@ -170,7 +170,7 @@ func capacity(v store.View, bad func(string, ...any)) {
 		if u.ID = written.ID; u != written {
 			bad("the boots of %s hold %+v, and %+v is written down", h.Name, u, written)
 		}
-		if u.MemoryMiB > h.MemoryMiB || u.VCPUs > h.VCPUs*schedule.DefaultVCPURatio {
+		if u.MemoryMiB > h.MemoryMiB || u.VCPUs > h.VCPUs*scheduler.DefaultVCPURatio {
 			bad("%s gives out %d of %d MiB and %d vCPUs of %d processors", h.Name, u.MemoryMiB, h.MemoryMiB, u.VCPUs, h.VCPUs)
 		}
 	}

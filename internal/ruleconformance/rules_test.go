@@ -19,12 +19,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/micacloud/mica/controlplane/action"
-	"github.com/micacloud/mica/controlplane/dispatch"
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/store"
-	"github.com/micacloud/mica/controlplane/wire"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"

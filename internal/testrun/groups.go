@@ -34,7 +34,7 @@ var groups = []group{
 	{
 		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, and the SDKs for Go and JavaScript", minutes: 15, parallel: 2,
 		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh"},
-		covers:  []string{"controlplane/ec2", "controlplane/wire", "controlplane/iam", "controlplane/elasticloadbalancing"},
+		covers:  []string{"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2"},
 	},
 	{
 		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 10,
@@ -56,11 +56,11 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network", minutes: 13,
-		covers: []string{"controlplane/consensus", "controlplane/cluster", "controlplane/dispatch", "hostagent/agent", "hostagent/guardian", "deploy/lab"},
+		covers: []string{"controlplane/state/consensus", "controlplane/cluster", "controlplane/compute/dispatch", "hostagent/agent", "hostagent/guardian", "deploy/lab"},
 	},
 	{
 		name: testkit.GroupMigration, about: "live migration under every fault", minutes: 11,
-		covers: []string{"hostagent/migrate", "hostagent/boot", "hostagent/hypervisor", "controlplane/lifecycle"},
+		covers: []string{"hostagent/migrate", "hostagent/boot", "hostagent/hypervisor", "controlplane/compute/lifecycle"},
 	},
 	{
 		name: testkit.GroupMutants, about: "mistakes planted in the product, which the simulated cluster must find", minutes: 10,
@@ -77,7 +77,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, and guests' metrics", minutes: 16, parallel: 2,
-		covers: []string{"controlplane/autoscaling", "controlplane/balancing", "controlplane/alarm", "controlplane/telemetry", "hostagent/balancer"},
+		covers: []string{"controlplane/services/autoscaling", "controlplane/compute/balancing", "controlplane/monitor/alarm", "controlplane/monitor/telemetry", "hostagent/balancer"},
 	},
 	{
 		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes under faults", minutes: 22,
@@ -86,7 +86,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers", minutes: 10, parallel: 2,
-		covers: []string{"controlplane/store", "controlplane/model", "proto"},
+		covers: []string{"controlplane/state/store", "controlplane/state/model", "proto"},
 	},
 }
 

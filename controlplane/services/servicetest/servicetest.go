@@ -14,12 +14,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/auth"
-	"github.com/micacloud/mica/controlplane/ec2"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/server"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/testkit"
 )
 

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/lifecycle"
-	"github.com/micacloud/mica/controlplane/model"
-	"github.com/micacloud/mica/controlplane/schedule"
-	"github.com/micacloud/mica/controlplane/store"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 const region = "bench-1"
@@ -23,7 +23,7 @@ var zones = []string{region + "a", region + "b", region + "c"}
 type Cloud struct {
 	line   *store.Line
 	rand   *rand.Rand
-	policy schedule.Policy
+	policy scheduler.Policy
 	boots  int
 }
 
@@ -40,7 +40,7 @@ func (c *Cloud) update(n int, fn func(*store.Tx) error) error {
 
 // NewCloud makes hosts of a few sizes in three zones, between a fifth and four fifths
 // full. The same seed makes the same cloud.
-func NewCloud(hosts int, seed uint64, policy schedule.Policy) (*Cloud, error) {
+func NewCloud(hosts int, seed uint64, policy scheduler.Policy) (*Cloud, error) {
 	c := &Cloud{line: store.NewReplica().NewLine(), rand: rand.New(rand.NewPCG(seed, seed)), policy: policy}
 	for i := range hosts {
 		vcpus := []int{32, 64, 96}[c.rand.IntN(3)]
@@ -71,14 +71,14 @@ func (c *Cloud) Place(n int) (float64, error) {
 	began := time.Now()
 	for i := range n {
 		size := sizes[c.rand.IntN(len(sizes))]
-		r := schedule.Request{Account: "123456789012", Zones: zones, Arch: "x86_64", VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Min: 1, Max: 1}
+		r := scheduler.Request{Account: "123456789012", Zones: zones, Arch: "x86_64", VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Min: 1, Max: 1}
 		if c.rand.IntN(2) == 0 {
 			r.Zones = zones[i%len(zones) : i%len(zones)+1]
 		}
 		c.boots++
 		instance := &model.Instance{ID: fmt.Sprintf("i-%017x", c.boots), Epoch: 1}
 		err := c.update(i, func(tx *store.Tx) error {
-			place, why := schedule.Place(lifecycle.View(tx, region, c.policy), r)
+			place, why := scheduler.Place(lifecycle.View(tx, region, c.policy), r)
 			if len(place.Assignments) != 1 {
 				return fmt.Errorf("no room for %+v: %v", size, why)
 			}
@@ -104,7 +104,7 @@ const (
 // and how many would be if nothing were left over on any: best-fit decreasing, which knows
 // all before it begins, needs as many or more.
 func Packing(instances int, seed uint64) (ours, bound float64, err error) {
-	c := &Cloud{line: store.NewReplica().NewLine(), rand: rand.New(rand.NewPCG(seed, seed)), policy: schedule.Policy{Strategy: schedule.Pack, VCPURatio: packRatio}}
+	c := &Cloud{line: store.NewReplica().NewLine(), rand: rand.New(rand.NewPCG(seed, seed)), policy: scheduler.Policy{Strategy: scheduler.Pack, VCPURatio: packRatio}}
 	for i := range instances/3 + 100 {
 		h := &model.Host{ID: fmt.Sprintf("host-%017x", i), Name: fmt.Sprint(i), Region: region, Zone: zones[0], Arch: "x86_64", Up: true, VCPUs: packVCPUs, MemoryMiB: packMemory}
 		if err := c.update(i, func(tx *store.Tx) error {
@@ -144,7 +144,7 @@ type trace struct {
 }
 
 func (c *Cloud) begin(tx *store.Tx, g *trace) error {
-	place, why := schedule.Place(lifecycle.View(tx, region, c.policy), schedule.Request{
+	place, why := scheduler.Place(lifecycle.View(tx, region, c.policy), scheduler.Request{
 		Zones: zones[:1], Arch: "x86_64", VCPUs: g.size.VCPUs, MemoryMiB: g.size.MemoryMiB, Min: 1, Max: 1,
 	})
 	if len(place.Assignments) != 1 {

@@ -3,13 +3,13 @@ package placebench
 import (
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/schedule"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 )
 
 // The bars themselves are `make bench`'s; this shows that all of it can be measured.
 func TestMeasures(t *testing.T) {
 	for _, n := range []int{50, 500} {
-		c, err := NewCloud(n, 1, schedule.Policy{})
+		c, err := NewCloud(n, 1, scheduler.Policy{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -27,7 +27,7 @@ func TestMeasures(t *testing.T) {
 }
 
 func BenchmarkPlace(b *testing.B) {
-	c, err := NewCloud(100_000, 1, schedule.Policy{})
+	c, err := NewCloud(100_000, 1, scheduler.Policy{})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/micacloud/mica/controlplane/consensus"
+	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
 // Three servers are three voters in this process, each with a log in a folder of its own,

@@ -1,0 +1,109 @@
+// Package action has what the handler of an API action is called with. It is apart
+// from wire, which knows no store, and from server, which knows no service.
+package action
+
+import (
+	"context"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Identity is who signed a request, and what for.
+type Identity struct {
+	Account   string // 12 digits
+	User      string // "root", or a user's name
+	AccessKey string
+	// Region and Service are the credential scope's: they choose what the request is
+	// about, as all services share one address.
+	Region, Service string
+
+	// Session is set if the caller has temporary credentials.
+	Session *Session `json:",omitempty"`
+
+	// Where the request came from, for policies that look at it.
+	From   string // the client's address
+	VPC    string `json:",omitempty"` // that this is an address in, if the client is a guest
+	Agent  string // the User-Agent that it gave
+	Secure bool   // it came by TLS
+}
+
+// Session is what temporary credentials stand for.
+type Session struct {
+	Role     string // the id of the role that was taken on; empty for a session of a user or of the root
+	RoleName string
+	Name     string // the session's own
+	Issued   time.Time
+	Ends     time.Time
+	Policies []string          `json:",omitempty"` // documents and ARNs that limit it
+	Tags     map[string]string `json:",omitempty"`
+	Instance string            `json:",omitempty"` // the ARN of the instance whose guest has it
+	// By is the access key that the session stands for, and ends with; a role's has none.
+	By string `json:",omitempty"`
+	// MFA is when its caller last gave a code of a device; zero is never.
+	MFA time.Time `json:",omitzero"`
+	// Federated is the name that GetFederationToken was asked for; the session has its own policies' part of what
+	// its user may do.
+	Federated string `json:",omitempty"`
+	// Provider is the ARN of the issuer that vouched for who took on the role.
+	Provider string `json:",omitempty"`
+}
+
+// Nobody is the user of a request that nobody signed. It has no account, and may trade an issuer's token for
+// credentials.
+const Nobody = "anonymous"
+
+// IsNobody reports whether nobody signed the request.
+func (i Identity) IsNobody() bool { return i.Account == "" && i.User == Nobody }
+
+// IsRoot reports whether the identity is its account's root, who may do everything there.
+func (i Identity) IsRoot() bool {
+	return (i.User == "root" || i.User == "") && (i.Session == nil || i.Session.Role == "" && i.Session.Federated == "")
+}
+
+// ARN names the identity as AWS does.
+func (i Identity) ARN() string {
+	if i.IsNobody() {
+		return Nobody
+	}
+	if i.Session != nil && i.Session.Role != "" {
+		return "arn:aws:sts::" + i.Account + ":assumed-role/" + i.Session.RoleName + "/" + i.Session.Name
+	}
+	if i.Session != nil && i.Session.Federated != "" {
+		return "arn:aws:sts::" + i.Account + ":federated-user/" + i.Session.Federated
+	}
+	if i.User == "root" || i.User == "" {
+		return "arn:aws:iam::" + i.Account + ":root"
+	}
+	return "arn:aws:iam::" + i.Account + ":user/" + i.User
+}
+
+// Call is one call of an action. It is a context, and a reader of the store.
+type Call struct {
+	// Tx is the transaction: an update if the action mutates, else one that only reads.
+	*store.Tx
+	context.Context
+
+	Account   string // whose resources the call is about
+	Region    string
+	Actor     string // the ARN of who called
+	RequestID string
+	Identity  Identity
+
+	// Prepared is the result of the action's Prepare.
+	Prepared any
+	// Made is set by a handler to the id of what it made. It is kept with the client
+	// token and given to the action's Replay.
+	Made string
+}
+
+type within struct{}
+
+// Within returns a context for what an action prepares before its transaction: Of finds the call there, with
+// the state as it was then.
+func (c *Call) Within(ctx context.Context) context.Context {
+	return context.WithValue(ctx, within{}, c)
+}
+
+// Of returns the call that a context was made by Within.
+func Of(ctx context.Context) *Call { return ctx.Value(within{}).(*Call) }

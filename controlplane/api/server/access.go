@@ -1,0 +1,32 @@
+package server
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Authorizer decides what callers may do. Every call of every service asks it once, after
+// decoding and before a dry run is answered or anything is done.
+type Authorizer interface {
+	// Authorize returns nil, or the refusal that the client gets. The call has the state by
+	// which to judge, and the caller: Identity.
+	Authorize(c *action.Call, want wire.Access) error
+}
+
+// OwnAccount is the Authorizer that lets every key do everything in its account.
+type OwnAccount struct{}
+
+// Authorize implements Authorizer.
+func (OwnAccount) Authorize(*action.Call, wire.Access) error { return nil }
+
+// authorize asks whether the caller may do what the request says, judged by a state. A change
+// is judged by the server that leads, which is the first to know of a new policy.
+func (c *exchange) authorize(ctx context.Context, view store.View, in wire.Input) error {
+	call := c.call(ctx, view.ReadOnly(), nil)
+	return c.s.cfg.Access.Authorize(call, wire.Access{Action: c.service.Action(c.action.Name), Resources: func() []wire.Resource {
+		return c.s.registry.Resources(c.action, call, in)
+	}})
+}

@@ -1,0 +1,55 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+var (
+	errOverloaded = apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "The server is overloaded. Please try again shortly.")
+	errCrowded    = apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "Too many large requests are being sent from here at once. Please try again shortly.")
+	errThrottled  = apierr.WithStatus(http.StatusServiceUnavailable, "RequestLimitExceeded", "Request limit exceeded.")
+	// errOnce is for a call of unknown outcome with a client token: clients send it again, and it is done
+	// once. Unavailable says that nothing was done.
+	errOnce     = apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable", "The server cannot tell yet whether the request was carried out. Send it again with the same client token: it is carried out once.")
+	errDryRun   = apierr.WithStatus(http.StatusPreconditionFailed, "DryRunOperation", "Request would have succeeded, but DryRun flag is set.")
+	errTooMuch  = apierr.New("ResourceCountExceeded", "The request changes more than one request may, counting the tags and user data of all that it names. Nothing was changed. Break it up into smaller requests: fewer instances, or fewer resources, in each.")
+	errMismatch = apierr.New("IdempotentParameterMismatch", "The request uses the same client token as a previous, but non-identical request. Do not reuse a client token with different parameters.")
+)
+
+func errTooLarge(limit int64) error {
+	return apierr.WithStatus(http.StatusRequestEntityTooLarge, "RequestEntityTooLarge", "The request's body is larger than the limit of %d bytes.", limit)
+}
+
+func bodyError(err error, limit int64) error {
+	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
+		return errTooLarge(limit)
+	}
+	if errors.Is(err, errCrowded) {
+		return errCrowded
+	}
+	return apierr.New("MalformedQueryString", "The request's body could not be read.")
+}
+
+// clientError turns any error into what the client receives. own reports whether the
+// fault is the server's, and so is to be logged.
+func clientError(err error) (e *apierr.Error, own bool) {
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		return e, e.Cause != "" || e.Status >= 500 && e.Status != http.StatusServiceUnavailable
+	}
+	switch {
+	case errors.Is(err, store.ErrNotLeader):
+		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "The server is not able to take changes at the moment. Nothing was changed. Please try again shortly."), false
+	case errors.Is(err, store.ErrUnknownOutcome):
+		return apierr.WithStatus(http.StatusInternalServerError, "InternalError", "The request may or may not have been carried out. Ask again with the same ClientToken, or look first."), true
+	case errors.Is(err, store.ErrUpgrading):
+		return apierr.New("UnsupportedOperation", "The servers of this cloud are being upgraded. This can be done once that is finished. Nothing was changed."), false
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
+		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "The request took too long. Please try again."), false
+	}
+	return apierr.From(err), true
+}

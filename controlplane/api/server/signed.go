@@ -1,0 +1,69 @@
+package server
+
+import (
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+)
+
+// Signed is the Authenticator that checks signatures.
+func Signed(v *auth.Verifier) Authenticator { return signed{v} }
+
+type signed struct{ *auth.Verifier }
+
+// Head implements Authenticator.
+func (s signed) Head(r *http.Request) (string, error) {
+	if unsigned(r) {
+		return "", nil
+	}
+	return s.VerifyHead(r)
+}
+
+// withoutKey is the one action that needs no signature: a token says who calls.
+const withoutKey = "AssumeRoleWithWebIdentity"
+
+// unsigned reports whether a request has no signature at all, and is small enough to be looked at nevertheless.
+func unsigned(r *http.Request) bool {
+	return r.Header.Get("Authorization") == "" && !strings.Contains(r.URL.RawQuery, "X-Amz-") && r.ContentLength >= 0 && r.ContentLength <= trusted &&
+		(strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-www-form-urlencoded") || strings.Contains(r.URL.RawQuery, withoutKey))
+}
+
+// nobody returns the identity of a request without a signature, if it is one that needs none.
+func nobody(r *http.Request, body []byte) (who action.Identity, ok bool) {
+	form, err := url.ParseQuery(string(body))
+	if err != nil || form.Get("Action") != withoutKey && r.URL.Query().Get("Action") != withoutKey {
+		return who, false
+	}
+	who = action.Identity{User: action.Nobody, Service: "sts", Agent: r.UserAgent(), Secure: r.TLS != nil}
+	who.From, _, _ = net.SplitHostPort(r.RemoteAddr)
+	return who, true
+}
+
+// Authenticate implements Authenticator.
+func (s signed) Authenticate(r *http.Request, body []byte) (action.Identity, error) {
+	if unsigned(r) {
+		if who, ok := nobody(r, body); ok {
+			return who, nil
+		}
+	}
+	id, err := s.Verify(r, body)
+	if err != nil {
+		return action.Identity{}, err
+	}
+	who := action.Identity{Account: id.Account, User: "root", AccessKey: id.AccessKey, Region: id.Region, Service: id.Service, Agent: r.UserAgent(), Secure: r.TLS != nil, Session: id.Session}
+	who.From, _, _ = net.SplitHostPort(r.RemoteAddr)
+	if address, vpc, ok := strings.Cut(who.From, "%vpc-"); ok { // a guest's
+		who.From, who.VPC = address, "vpc-"+vpc
+	}
+	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
+		who.User = user
+	}
+	if id.Session != nil {
+		who.User = id.UserID // of a role's there is none
+	}
+	return who, nil
+}

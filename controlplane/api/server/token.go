@@ -1,0 +1,111 @@
+package server
+
+import (
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// tokenLife is how long a client token is remembered, by the log's clock.
+const tokenLife = 24 * time.Hour
+
+// token makes an action happen once for a client token. The row that remembers it is
+// written in the transaction of the action's effect, so there is never one without
+// the other.
+type token struct {
+	within  string // account, region and action with its service
+	unnamed string // the same without the service, as older servers have it; empty if they lack the service
+	said    string // by the client
+	digest  string // of the parameters
+	speaks  protocol.Protocol
+}
+
+// key names the row that remembers the token within a scope of the action's.
+func (t *token) key(scope string) string {
+	if scope != "" {
+		scope = "." + scope
+	}
+	return t.within + scope + "/" + t.said
+}
+
+// token returns nil for a request without one.
+func (c *exchange) token(in wire.Input) *token {
+	said, _ := in.Idempotency()
+	if said == nil || *said == "" {
+		return nil
+	}
+	of := c.who.Account + "/" + c.who.Region + "/"
+	t := &token{within: of + c.service.Action(c.action.Name), said: *said, digest: c.request.Digest(), speaks: c.speaks}
+	if c.service == wire.EC2 { // the one service whose tokens were kept before there were others
+		t.unnamed = of + c.action.Name + "/" + t.said
+	}
+	return t
+}
+
+// first returns what remembers the token's first use, or nil, and the key to remember it by.
+func (t *token) first(call *action.Call, scope string) (*model.ClientToken, string) {
+	key := t.key(scope)
+	if t.unnamed == "" {
+		return store.ClientTokens.Get(call, key), key
+	}
+	old := store.ClientTokens.Get(call, t.unnamed)
+	if !call.Knows(2) { // servers of the first schema look for that key alone
+		return old, t.unnamed
+	}
+	if row := store.ClientTokens.Get(call, key); row != nil {
+		return row, key
+	}
+	if old != nil && scope != "" && old.Parameters != t.digest { // it may have been in another scope
+		old = nil
+	}
+	return old, key
+}
+
+// once runs the action, or answers as its first run did.
+func (t *token) once(call *action.Call, a *wire.Action[*action.Call], in wire.Input) (wire.Output, error) {
+	first, key := t.first(call, a.TokenScope(call, in))
+	if first != nil && call.Now().Sub(first.At) < tokenLife {
+		if first.Parameters != t.digest {
+			return nil, errMismatch
+		}
+		if out, ok, err := a.Replay(call, first.Resource); ok {
+			return out, err
+		}
+		return protocol.Raw(first.Response), nil
+	}
+	out, err := a.Call(call, in)
+	if err != nil {
+		return nil, err
+	}
+	row := &model.ClientToken{ID: key, Parameters: t.digest, Resource: call.Made, At: call.Now()}
+	if !a.Replays() || call.Made == "" {
+		row.Response = t.speaks.AppendMembers(nil, out)
+	}
+	if err := store.ClientTokens.Put(call.Tx, row); err != nil {
+		return nil, err
+	}
+	return out, forget(call.Tx, key)
+}
+
+// forget removes a few outlived rows that come after key. Clients choose tokens at
+// random, so new ones pass over the whole table in time: it never holds much more
+// than what a day brings.
+func forget(tx *store.Tx, key string) error {
+	left := 4
+	for row := range store.ClientTokens.From(tx, key) {
+		if left--; left < 0 {
+			break
+		}
+		if tx.Now().Sub(row.At) < tokenLife {
+			continue
+		}
+		if err := store.ClientTokens.Delete(tx, row.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}

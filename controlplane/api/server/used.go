@@ -1,0 +1,98 @@
+package server
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Use is a call by an access key or a role.
+type Use struct {
+	Who action.Identity
+	At  time.Time
+}
+
+// usesEvery is how often the use of one key or role is written down: whoever looks for keys that nobody
+// needs thinks in days, and a write for each call would cost more than the call.
+const usesEvery = time.Hour
+
+// uses are what this server has seen used, on its way into the state.
+type uses struct {
+	mu      sync.Mutex
+	noted   map[string]time.Time
+	waiting []Use
+	busy    bool
+}
+
+// rememberedUses bounds what is noted, which begins again then.
+const rememberedUses = 100000
+
+// used notes a call. It costs a look into a map, and once an hour something in the background.
+func (s *Server) used(who action.Identity, at time.Time) {
+	if s.cfg.Used == nil {
+		return
+	}
+	of := who.AccessKey
+	if who.Session != nil {
+		if of = who.Session.Role; of == "" {
+			return // its key was used when the session was made
+		}
+	}
+	if of == "" {
+		return // nobody signed
+	}
+	u := &s.uses
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if at.Sub(u.noted[of]) < usesEvery {
+		return
+	}
+	if u.noted == nil || len(u.noted) >= rememberedUses {
+		u.noted = map[string]time.Time{}
+	}
+	u.noted[of] = at
+	u.waiting = append(u.waiting, Use{who, at})
+	if !u.busy {
+		u.busy = true
+		go s.writeUses()
+	}
+}
+
+// writeUses writes down what waits. What cannot be written now is with a call in an hour.
+func (s *Server) writeUses() {
+	for {
+		s.uses.mu.Lock()
+		all := s.uses.waiting
+		s.uses.waiting, s.uses.busy = nil, len(all) > 0
+		s.uses.mu.Unlock()
+		if len(all) == 0 {
+			return
+		}
+		if err := s.writeDown(all); err != nil {
+			s.log.Debug("the use of keys is not written down", "keys", len(all), "err", err)
+		}
+	}
+}
+
+func (s *Server) writeDown(all []Use) error {
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	peers := s.cfg.Cluster
+	if peers == nil || peers.Leads() {
+		return s.db.Update(ctx, store.Meta{Action: "KeysUsed"}, func(tx *store.Tx) error { return s.cfg.Used(tx, all) })
+	}
+	sts := s.registry.Service("sts")
+	if sts == nil {
+		return nil
+	}
+	for _, u := range all { // the leader notes whose calls it is sent: one that changes nothing will do
+		if _, err := peers.Forward(ctx, Forwarded{Service: sts.Name, Request: wire.Request{Action: "GetCallerIdentity", Protocol: sts.Protocols[0]}, Who: u.Who, RequestID: newRequestID()}); err != nil {
+			return err
+		}
+	}
+	return nil
+}

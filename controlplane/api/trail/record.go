@@ -1,0 +1,277 @@
+package trail
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/hex"
+	"encoding/json"
+	"iter"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/api/wire/query"
+)
+
+// Call is a call as the front leaves it: what becomes a record is worked out later.
+type Call struct {
+	Who     action.Identity
+	Signs   string // the service's name in signatures: ec2
+	Action  string
+	Reads   bool // it changes nothing
+	Request *protocol.Request
+	ID      string // the request's
+	Code    string // of the error, empty if it succeeded
+	Message string
+	Answer  []byte // its beginning, where the ids are of what was made; nil for calls that read
+}
+
+// Record is an event in CloudTrail's format (CloudTrail user guide, "CloudTrail record contents").
+type Record struct {
+	Version      string          `json:"eventVersion"`
+	Identity     UserIdentity    `json:"userIdentity"`
+	Time         string          `json:"eventTime"`
+	Source       string          `json:"eventSource"`
+	Name         string          `json:"eventName"`
+	Region       string          `json:"awsRegion"`
+	From         string          `json:"sourceIPAddress"`
+	Agent        string          `json:"userAgent"`
+	ErrorCode    string          `json:"errorCode,omitempty"`
+	ErrorMessage string          `json:"errorMessage,omitempty"`
+	Parameters   json.RawMessage `json:"requestParameters"`
+	Answer       json.RawMessage `json:"responseElements"`
+	RequestID    string          `json:"requestID"`
+	ID           string          `json:"eventID"`
+	ReadOnly     bool            `json:"readOnly"`
+	Resources    []Resource      `json:"resources,omitempty"`
+	Type         string          `json:"eventType"`
+	Management   bool            `json:"managementEvent"`
+	Recipient    string          `json:"recipientAccountId"`
+	Category     string          `json:"eventCategory"`
+}
+
+// UserIdentity says who made a call.
+type UserIdentity struct {
+	Type      string          `json:"type"` // Root, IAMUser or AssumedRole
+	Principal string          `json:"principalId,omitempty"`
+	ARN       string          `json:"arn"`
+	Account   string          `json:"accountId"`
+	AccessKey string          `json:"accessKeyId,omitempty"`
+	Name      string          `json:"userName,omitempty"`
+	Session   *SessionContext `json:"sessionContext,omitempty"`
+}
+
+// SessionContext says what temporary credentials stand for.
+type SessionContext struct {
+	Issuer struct {
+		Type      string `json:"type,omitempty"`
+		Principal string `json:"principalId,omitempty"`
+		ARN       string `json:"arn,omitempty"`
+		Account   string `json:"accountId,omitempty"`
+		Name      string `json:"userName,omitempty"`
+	} `json:"sessionIssuer"`
+	Attributes struct {
+		Created string `json:"creationDate"`
+		MFA     string `json:"mfaAuthenticated"`
+	} `json:"attributes"`
+}
+
+// Resource is something that a call named or made.
+type Resource struct {
+	Type string `json:"type"` // AWS::EC2::Instance
+	Name string `json:"ARN"`  // an id, a name or an ARN
+}
+
+const timeForm = "2006-01-02T15:04:05Z"
+
+// Username is who made the call, as CloudTrail's lookups have it.
+func (r *Record) Username() string {
+	if r.Identity.Type == "Root" {
+		return "root"
+	}
+	return r.Identity.Name
+}
+
+// record makes a record of a call.
+func record(c *Call, at time.Time) *Record {
+	var id [16]byte
+	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
+	h := hex.EncodeToString(id[:])
+	out := &Record{
+		Version: "1.08", Identity: identityOf(&c.Who), Time: at.UTC().Format(timeForm), Source: c.Signs + ".amazonaws.com", Name: c.Action, Region: c.Who.Region,
+		From: c.Who.From, Agent: c.Who.Agent, ErrorCode: c.Code, ErrorMessage: c.Message, RequestID: c.ID, ID: h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:],
+		ReadOnly: c.Reads, Type: "AwsApiCall", Management: true, Recipient: c.Who.Account, Category: "Management",
+	}
+	if c.Code != "" && c.Signs == "ec2" {
+		out.ErrorCode = "Client." + c.Code
+	}
+	found := resources{}
+	if tree, err := c.Request.Tree(); err == nil {
+		out.Parameters = found.parameters(tree, c.Signs+":"+c.Action)
+	}
+	for made := range idsIn(c.Answer) {
+		found.add("", string(made))
+	}
+	out.Resources = found.all
+	return out
+}
+
+func identityOf(who *action.Identity) UserIdentity {
+	out := UserIdentity{Type: "IAMUser", Principal: who.AccessKey, ARN: who.ARN(), Account: who.Account, AccessKey: who.AccessKey, Name: who.User}
+	if who.IsRoot() {
+		out.Type, out.Principal, out.Name = "Root", who.Account, ""
+	}
+	s := who.Session
+	if s == nil {
+		return out
+	}
+	out.Session = new(SessionContext)
+	out.Session.Attributes.Created, out.Session.Attributes.MFA = s.Issued.UTC().Format(timeForm), "false"
+	if s.Role != "" {
+		out.Type, out.Principal, out.Name = "AssumedRole", s.Role+":"+s.Name, s.Name
+		i := &out.Session.Issuer
+		i.Type, i.Principal, i.Account, i.Name = "Role", s.Role, who.Account, s.RoleName
+		i.ARN = "arn:aws:iam::" + who.Account + ":role/" + s.RoleName
+	}
+	return out
+}
+
+const (
+	hidden = "HIDDEN_DUE_TO_SECURITY_REASONS"
+	// maxParameters is how many bytes of parameters a record has at most, as at AWS.
+	maxParameters = 100 << 10
+	maxResources  = 100
+)
+
+// secret names parameters whose values are nobody's to read.
+var secret = regexp.MustCompile(`(?i)(userdata|password|secret|privatekey|plaintext|sessiontoken|identitytoken|samlassertion|authenticationcode|serialnumbercode|securitytoken|ciphertextblob|rawmessage|headerparameters|querystringparameters)`)
+
+// secretValues are actions whose values are all secrets, by the parameter that has them.
+var secretValues = map[string]string{"ssm:PutParameter": "Value", "events:PutTargets": "Arn", "sns:Subscribe": "Endpoint", "sns:ConfirmSubscription": "Token", "logs:PutSubscriptionFilter": "destinationArn"}
+
+// ids are what EC2's resources are called.
+var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)
+
+// idsIn yields the ids in an answer. The expression looks only at words that have an id's digits: it is slow,
+// and an answer long.
+func idsIn(text []byte) iter.Seq[[]byte] {
+	const digits = 17
+	return func(yield func([]byte) bool) {
+		for at := 0; ; {
+			next := bytes.IndexByte(text[at:], '-')
+			if next < 0 {
+				return
+			}
+			from, to := at+next, at+next+1
+			for to < len(text) && isHex(text[to]) {
+				to++
+			}
+			if at = to; to-from-1 != digits {
+				continue
+			}
+			for from > 0 && isWord(text[from-1]) {
+				from--
+			}
+			for to < len(text) && isWord(text[to]) {
+				to++
+			}
+			for _, id := range ids.FindAll(text[from:to], -1) {
+				if !yield(id) {
+					return
+				}
+			}
+			at = to
+		}
+	}
+}
+
+func isHex(c byte) bool { return '0' <= c && c <= '9' || 'a' <= c && c <= 'f' }
+
+// isWord holds for what an id's word is made of, and what may not be beside it.
+func isWord(c byte) bool {
+	return c == '-' || c == '_' || '0' <= c && c <= '9' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
+}
+
+// kinds are CloudFormation's names of what ids begin with.
+var kinds = map[string]string{
+	"i": "AWS::EC2::Instance", "vol": "AWS::EC2::Volume", "snap": "AWS::EC2::Snapshot", "ami": "AWS::EC2::Ami", "vpc": "AWS::EC2::VPC", "subnet": "AWS::EC2::Subnet",
+	"sg": "AWS::EC2::SecurityGroup", "eni": "AWS::EC2::NetworkInterface", "rtb": "AWS::EC2::RouteTable", "igw": "AWS::EC2::InternetGateway", "acl": "AWS::EC2::NetworkAcl",
+	"eipalloc": "AWS::EC2::EIP", "nat": "AWS::EC2::NatGateway", "lt": "AWS::EC2::LaunchTemplate", "key": "AWS::EC2::KeyPair", "pcx": "AWS::EC2::VPCPeeringConnection",
+	"dopt": "AWS::EC2::DHCPOptions", "pl": "AWS::EC2::PrefixList", "h": "AWS::EC2::Host", "cr": "AWS::EC2::CapacityReservation", "pg": "AWS::EC2::PlacementGroup", "fl": "AWS::EC2::FlowLog",
+}
+
+// named are parameters that name a thing.
+var named = map[string]string{
+	"KeyName": "AWS::EC2::KeyPair", "UserName": "AWS::IAM::User", "RoleName": "AWS::IAM::Role", "InstanceProfileName": "AWS::IAM::InstanceProfile", "PolicyArn": "AWS::IAM::Policy",
+	"AccessKeyId": "AWS::IAM::AccessKey", "RoleArn": "AWS::IAM::Role", "DashboardName": "AWS::CloudWatch::Dashboard", "TrailName": "AWS::CloudTrail::Trail",
+}
+
+// resources are the things that a call is about, each once.
+type resources struct{ all []Resource }
+
+func (r *resources) add(kind, name string) {
+	if kind == "" {
+		prefix := name[:max(strings.LastIndexByte(name, '-'), 0)]
+		if kind = kinds[prefix]; kind == "" {
+			return
+		}
+	}
+	for _, have := range r.all {
+		if have.Name == name {
+			return
+		}
+	}
+	if len(r.all) < maxResources {
+		r.all = append(r.all, Resource{kind, name})
+	}
+}
+
+// parameters are a request's as CloudTrail shows them: JSON with names that begin in lower case.
+func (r *resources) parameters(tree *query.Node, of string) json.RawMessage {
+	v := r.value(tree, of)
+	if m, ok := v.(map[string]any); ok && len(m) == 0 {
+		return nil
+	}
+	b, err := json.Marshal(v)
+	if err != nil || len(b) > maxParameters {
+		return json.RawMessage(`{"omitted":true}`)
+	}
+	return b
+}
+
+func (r *resources) value(n *query.Node, of string) any {
+	if secret.MatchString(n.Name) || n.Name != "" && n.Name == secretValues[of] {
+		return hidden
+	}
+	kids := n.Kids()
+	if len(kids) == 0 && n.Kind != query.Map && n.Kind != query.List {
+		if kind := named[n.Name]; kind != "" && n.Value != "" {
+			r.add(kind, n.Value)
+		} else if ids.MatchString(n.Value) && len(n.Value) < 40 {
+			r.add("", n.Value)
+		}
+		switch n.Kind {
+		case query.Number:
+			return json.Number(n.Value)
+		case query.Bool:
+			return n.Value == "true"
+		case query.Bytes:
+			return len(n.Value)
+		}
+		return n.Value
+	}
+	if n.Kind == query.List || n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "" {
+		out := []any{}
+		for _, k := range kids {
+			out = append(out, r.value(k, of))
+		}
+		return out
+	}
+	out := map[string]any{}
+	for _, k := range kids {
+		out[strings.ToLower(k.Name[:min(1, len(k.Name))])+k.Name[min(1, len(k.Name)):]] = r.value(k, of)
+	}
+	return out
+}

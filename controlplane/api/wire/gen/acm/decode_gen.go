@@ -1,0 +1,285 @@
+// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package acm
+
+import "github.com/micacloud/mica/controlplane/api/wire/query"
+
+// DecodeQuery implements query.Decodable.
+func (v *AddTagsToCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+	d.Require(v.Tags != nil, n, "Tags")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Filters) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "extendedKeyUsage":
+			v.ExtendedKeyUsage = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesExtendedKeyUsageName); e != nil {
+					v.ExtendedKeyUsage = append(v.ExtendedKeyUsage, *e)
+				}
+			}
+		case "keyUsage":
+			v.KeyUsage = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesKeyUsageName); e != nil {
+					v.KeyUsage = append(v.KeyUsage, *e)
+				}
+			}
+		case "keyTypes":
+			v.KeyTypes = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesKeyAlgorithm); e != nil {
+					v.KeyTypes = append(v.KeyTypes, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ImportCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		case "Certificate":
+			v.Certificate = d.Bytes(k)
+		case "PrivateKey":
+			v.PrivateKey = d.Bytes(k)
+		case "CertificateChain":
+			v.CertificateChain = d.Bytes(k)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Certificate != nil, n, "Certificate")
+	d.Require(v.PrivateKey != nil, n, "PrivateKey")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListCertificatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateStatuses":
+			v.CertificateStatuses = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesCertificateStatus); e != nil {
+					v.CertificateStatuses = append(v.CertificateStatuses, *e)
+				}
+			}
+		case "Includes":
+			if e := new(Filters); d.Given(e, k) {
+				v.Includes = e
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 10000)
+		case "MaxItems":
+			v.MaxItems = d.Int(k, 32)
+			d.InRange(k, v.MaxItems, 1, 1000)
+		case "SortBy":
+			v.SortBy = d.Enum(k, valuesSortBy)
+		case "SortOrder":
+			v.SortOrder = d.Enum(k, valuesSortOrder)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListTagsForCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RemoveTagsFromCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+	d.Require(v.Tags != nil, n, "Tags")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 128)
+		case "Value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 0, 256)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+}
+
+var valuesCertificateStatus = []string{"PENDING_VALIDATION", "ISSUED", "INACTIVE", "EXPIRED", "VALIDATION_TIMED_OUT", "REVOKED", "FAILED"}
+
+var valuesExtendedKeyUsageName = []string{"TLS_WEB_SERVER_AUTHENTICATION", "TLS_WEB_CLIENT_AUTHENTICATION", "CODE_SIGNING", "EMAIL_PROTECTION", "TIME_STAMPING", "OCSP_SIGNING", "IPSEC_END_SYSTEM", "IPSEC_TUNNEL", "IPSEC_USER", "ANY", "NONE", "CUSTOM"}
+
+var valuesKeyAlgorithm = []string{"RSA_1024", "RSA_2048", "RSA_3072", "RSA_4096", "EC_prime256v1", "EC_secp384r1", "EC_secp521r1"}
+
+var valuesKeyUsageName = []string{"DIGITAL_SIGNATURE", "NON_REPUDIATION", "KEY_ENCIPHERMENT", "DATA_ENCIPHERMENT", "KEY_AGREEMENT", "CERTIFICATE_SIGNING", "CRL_SIGNING", "ENCIPHER_ONLY", "DECIPHER_ONLY", "ANY", "CUSTOM"}
+
+var valuesSortBy = []string{"CREATED_AT"}
+
+var valuesSortOrder = []string{"ASCENDING", "DESCENDING"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AddTagsToCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AddTagsToCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ImportCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListCertificatesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListCertificatesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListTagsForCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RemoveTagsFromCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RemoveTagsFromCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }

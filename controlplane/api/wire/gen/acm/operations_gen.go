@@ -1,0 +1,56 @@
+// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package acm
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Certificate Manager.
+var Service = &protocol.Service{
+	Name: "acm", Signs: "acm", Policy: "acm", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2015-12-08", Namespace: "", Target: "CertificateManager", Global: false, Model: "models/apis/acm/2015-12-08/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"AddTagsToCertificate",
+	"DeleteCertificate",
+	"DescribeCertificate",
+	"ExportCertificate",
+	"GetAccountConfiguration",
+	"GetCertificate",
+	"ImportCertificate",
+	"ListCertificates",
+	"ListTagsForCertificate",
+	"PutAccountConfiguration",
+	"RemoveTagsFromCertificate",
+	"RenewCertificate",
+	"RequestCertificate",
+	"ResendValidationEmail",
+	"UpdateCertificateOptions",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"ImportCertificate",
+	"DescribeCertificate",
+	"GetCertificate",
+	"ListCertificates",
+	"DeleteCertificate",
+	"AddTagsToCertificate",
+	"RemoveTagsFromCertificate",
+	"ListTagsForCertificate",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"ImportCertificate":         "{\"Certificate\":\"eA==\",\"PrivateKey\":\"eA==\"}",
+	"DescribeCertificate":       "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"GetCertificate":            "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"ListCertificates":          "{}",
+	"DeleteCertificate":         "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"AddTagsToCertificate":      "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"Tags\":[{\"Key\":\"x\"}]}",
+	"RemoveTagsFromCertificate": "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"Tags\":[{\"Key\":\"x\"}]}",
+	"ListTagsForCertificate":    "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+}

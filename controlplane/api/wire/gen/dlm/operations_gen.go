@@ -1,0 +1,60 @@
+// Code generated from models/apis/dlm/2018-01-12/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package dlm
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Amazon Data Lifecycle Manager.
+var Service = &protocol.Service{
+	Name: "dlm", Signs: "dlm", Policy: "dlm", Protocols: []protocol.Protocol{protocol.RESTJSON},
+	Version: "2018-01-12", Namespace: "", Target: "", Global: false, Model: "models/apis/dlm/2018-01-12/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidRequestException",
+	Routes: []protocol.Route{
+		{Action: "CreateLifecyclePolicy", Method: "POST", Path: "/policies", Status: 200},
+		{Action: "DeleteLifecyclePolicy", Method: "DELETE", Path: "/policies/{policyId}", Status: 200},
+		{Action: "GetLifecyclePolicies", Method: "GET", Path: "/policies", Status: 200},
+		{Action: "GetLifecyclePolicy", Method: "GET", Path: "/policies/{policyId}", Status: 200},
+		{Action: "ListTagsForResource", Method: "GET", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "TagResource", Method: "POST", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "UntagResource", Method: "DELETE", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "UpdateLifecyclePolicy", Method: "PATCH", Path: "/policies/{policyId}", Status: 200},
+	},
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateLifecyclePolicy",
+	"DeleteLifecyclePolicy",
+	"GetLifecyclePolicies",
+	"GetLifecyclePolicy",
+	"ListTagsForResource",
+	"TagResource",
+	"UntagResource",
+	"UpdateLifecyclePolicy",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"CreateLifecyclePolicy",
+	"GetLifecyclePolicy",
+	"GetLifecyclePolicies",
+	"UpdateLifecyclePolicy",
+	"DeleteLifecyclePolicy",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"CreateLifecyclePolicy": "{\"Description\":\"x\",\"ExecutionRoleArn\":\"x\",\"State\":\"ENABLED\"}",
+	"GetLifecyclePolicy":    "{\"policyId\":\"x\"}",
+	"GetLifecyclePolicies":  "{}",
+	"UpdateLifecyclePolicy": "{\"policyId\":\"x\"}",
+	"DeleteLifecyclePolicy": "{\"policyId\":\"x\"}",
+	"TagResource":           "{\"Tags\":{\"x\":\"x\"},\"resourceArn\":\"x\"}",
+	"UntagResource":         "{\"resourceArn\":\"x\",\"tagKeys\":[\"x\"]}",
+	"ListTagsForResource":   "{\"resourceArn\":\"x\"}",
+}

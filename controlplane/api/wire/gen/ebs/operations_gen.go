@@ -1,0 +1,51 @@
+// Code generated from models/apis/ebs/2019-11-02/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package ebs
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Amazon Elastic Block Store.
+var Service = &protocol.Service{
+	Name: "ebs", Signs: "ebs", Policy: "ebs", Protocols: []protocol.Protocol{protocol.RESTJSON},
+	Version: "2019-11-02", Namespace: "", Target: "", Global: false, Model: "models/apis/ebs/2019-11-02/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+	Routes: []protocol.Route{
+		{Action: "CompleteSnapshot", Method: "POST", Path: "/snapshots/completion/{snapshotId}", Status: 202, Headers: []string{"x-amz-ChangedBlocksCount", "x-amz-Checksum", "x-amz-Checksum-Algorithm", "x-amz-Checksum-Aggregation-Method"}},
+		{Action: "GetSnapshotBlock", Method: "GET", Path: "/snapshots/{snapshotId}/blocks/{blockIndex}", Status: 200},
+		{Action: "ListChangedBlocks", Method: "GET", Path: "/snapshots/{secondSnapshotId}/changedblocks", Status: 200},
+		{Action: "ListSnapshotBlocks", Method: "GET", Path: "/snapshots/{snapshotId}/blocks", Status: 200},
+		{Action: "PutSnapshotBlock", Method: "PUT", Path: "/snapshots/{snapshotId}/blocks/{blockIndex}", Status: 201, Payload: "BlockData", Headers: []string{"x-amz-Data-Length", "x-amz-Progress", "x-amz-Checksum", "x-amz-Checksum-Algorithm"}},
+		{Action: "StartSnapshot", Method: "POST", Path: "/snapshots", Status: 201},
+	},
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CompleteSnapshot",
+	"GetSnapshotBlock",
+	"ListChangedBlocks",
+	"ListSnapshotBlocks",
+	"PutSnapshotBlock",
+	"StartSnapshot",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"StartSnapshot",
+	"PutSnapshotBlock",
+	"CompleteSnapshot",
+	"ListSnapshotBlocks",
+	"ListChangedBlocks",
+	"GetSnapshotBlock",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"StartSnapshot":      "{\"VolumeSize\":1}",
+	"PutSnapshotBlock":   "{\"BlockData\":\"eA==\",\"blockIndex\":1,\"snapshotId\":\"x\",\"x-amz-Checksum\":\"x\",\"x-amz-Checksum-Algorithm\":\"SHA256\",\"x-amz-Data-Length\":1}",
+	"CompleteSnapshot":   "{\"snapshotId\":\"x\",\"x-amz-ChangedBlocksCount\":1}",
+	"ListSnapshotBlocks": "{\"snapshotId\":\"x\"}",
+	"ListChangedBlocks":  "{\"secondSnapshotId\":\"x\"}",
+	"GetSnapshotBlock":   "{\"blockIndex\":1,\"blockToken\":\"x\",\"snapshotId\":\"x\"}",
+}

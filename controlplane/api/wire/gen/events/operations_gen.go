@@ -1,0 +1,112 @@
+// Code generated from models/apis/eventbridge/2015-10-07/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package events
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Amazon EventBridge.
+var Service = &protocol.Service{
+	Name: "events", Signs: "events", Policy: "events", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2015-10-07", Namespace: "", Target: "AWSEvents", Global: false, Model: "models/apis/eventbridge/2015-10-07/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"ActivateEventSource",
+	"CancelReplay",
+	"CreateApiDestination",
+	"CreateArchive",
+	"CreateConnection",
+	"CreateEndpoint",
+	"CreateEventBus",
+	"CreatePartnerEventSource",
+	"DeactivateEventSource",
+	"DeauthorizeConnection",
+	"DeleteApiDestination",
+	"DeleteArchive",
+	"DeleteConnection",
+	"DeleteEndpoint",
+	"DeleteEventBus",
+	"DeletePartnerEventSource",
+	"DeleteRule",
+	"DescribeApiDestination",
+	"DescribeArchive",
+	"DescribeConnection",
+	"DescribeEndpoint",
+	"DescribeEventBus",
+	"DescribeEventSource",
+	"DescribePartnerEventSource",
+	"DescribeReplay",
+	"DescribeRule",
+	"DisableRule",
+	"EnableRule",
+	"ListApiDestinations",
+	"ListArchives",
+	"ListConnections",
+	"ListEndpoints",
+	"ListEventBuses",
+	"ListEventSources",
+	"ListPartnerEventSourceAccounts",
+	"ListPartnerEventSources",
+	"ListReplays",
+	"ListRuleNamesByTarget",
+	"ListRules",
+	"ListTagsForResource",
+	"ListTargetsByRule",
+	"PutEvents",
+	"PutPartnerEvents",
+	"PutPermission",
+	"PutRule",
+	"PutTargets",
+	"RemovePermission",
+	"RemoveTargets",
+	"StartReplay",
+	"TagResource",
+	"TestEventPattern",
+	"UntagResource",
+	"UpdateApiDestination",
+	"UpdateArchive",
+	"UpdateConnection",
+	"UpdateEndpoint",
+	"UpdateEventBus",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"PutRule",
+	"DescribeRule",
+	"ListRules",
+	"EnableRule",
+	"DisableRule",
+	"DeleteRule",
+	"PutTargets",
+	"RemoveTargets",
+	"ListTargetsByRule",
+	"ListRuleNamesByTarget",
+	"PutEvents",
+	"TestEventPattern",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"PutRule":               "{\"Name\":\"x\"}",
+	"DescribeRule":          "{\"Name\":\"x\"}",
+	"ListRules":             "{}",
+	"EnableRule":            "{\"Name\":\"x\"}",
+	"DisableRule":           "{\"Name\":\"x\"}",
+	"DeleteRule":            "{\"Name\":\"x\"}",
+	"PutTargets":            "{\"Rule\":\"x\",\"Targets\":[{\"Arn\":\"x\",\"Id\":\"x\"}]}",
+	"RemoveTargets":         "{\"Ids\":[\"x\"],\"Rule\":\"x\"}",
+	"ListTargetsByRule":     "{\"Rule\":\"x\"}",
+	"ListRuleNamesByTarget": "{\"TargetArn\":\"x\"}",
+	"PutEvents":             "{\"Entries\":[{}]}",
+	"TestEventPattern":      "{\"Event\":\"x\",\"EventPattern\":\"x\"}",
+	"TagResource":           "{\"ResourceARN\":\"x\",\"Tags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
+	"UntagResource":         "{\"ResourceARN\":\"x\",\"TagKeys\":[\"x\"]}",
+	"ListTagsForResource":   "{\"ResourceARN\":\"x\"}",
+}

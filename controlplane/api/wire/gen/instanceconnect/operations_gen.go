@@ -1,0 +1,31 @@
+// Code generated from models/apis/ec2-instance-connect/2018-04-02/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package instanceconnect
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS EC2 Instance Connect.
+var Service = &protocol.Service{
+	Name: "instanceconnect", Signs: "ec2-instance-connect", Policy: "ec2-instance-connect", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2018-04-02", Namespace: "", Target: "AWSEC2InstanceConnectService", Global: false, Model: "models/apis/ec2-instance-connect/2018-04-02/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"SendSSHPublicKey",
+	"SendSerialConsoleSSHPublicKey",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"SendSSHPublicKey",
+	"SendSerialConsoleSSHPublicKey",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"SendSSHPublicKey":              "{\"InstanceId\":\"xxxxxxxxxx\",\"InstanceOSUser\":\"x\",\"SSHPublicKey\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"SendSerialConsoleSSHPublicKey": "{\"InstanceId\":\"xxxxxxxxxx\",\"SSHPublicKey\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+}

@@ -1,0 +1,82 @@
+// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package logs_test
+
+import (
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/controlplane/api/wire/wiretest"
+)
+
+func TestDecodeWhatBotocoreSends(t *testing.T) { wiretest.Requests(t, logs.Service, table) }
+
+func TestBotocoreReadsWhatWeEncode(t *testing.T) { wiretest.Answers(t, logs.Service, table) }
+
+var table = wiretest.Table{
+	"CreateLogGroup": func() (query.Decodable, protocol.Output) {
+		return new(logs.CreateLogGroupRequest), new(logs.CreateLogGroupResult)
+	},
+	"DescribeLogGroups": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeLogGroupsRequest), new(logs.DescribeLogGroupsResponse)
+	},
+	"DeleteLogGroup": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteLogGroupRequest), new(logs.DeleteLogGroupResult)
+	},
+	"PutRetentionPolicy": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutRetentionPolicyRequest), new(logs.PutRetentionPolicyResult)
+	},
+	"DeleteRetentionPolicy": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteRetentionPolicyRequest), new(logs.DeleteRetentionPolicyResult)
+	},
+	"CreateLogStream": func() (query.Decodable, protocol.Output) {
+		return new(logs.CreateLogStreamRequest), new(logs.CreateLogStreamResult)
+	},
+	"DescribeLogStreams": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeLogStreamsRequest), new(logs.DescribeLogStreamsResponse)
+	},
+	"DeleteLogStream": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteLogStreamRequest), new(logs.DeleteLogStreamResult)
+	},
+	"PutLogEvents": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutLogEventsRequest), new(logs.PutLogEventsResponse)
+	},
+	"GetLogEvents": func() (query.Decodable, protocol.Output) {
+		return new(logs.GetLogEventsRequest), new(logs.GetLogEventsResponse)
+	},
+	"FilterLogEvents": func() (query.Decodable, protocol.Output) {
+		return new(logs.FilterLogEventsRequest), new(logs.FilterLogEventsResponse)
+	},
+	"PutMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutMetricFilterRequest), new(logs.PutMetricFilterResult)
+	},
+	"DescribeMetricFilters": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeMetricFiltersRequest), new(logs.DescribeMetricFiltersResponse)
+	},
+	"DeleteMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteMetricFilterRequest), new(logs.DeleteMetricFilterResult)
+	},
+	"TestMetricFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.TestMetricFilterRequest), new(logs.TestMetricFilterResponse)
+	},
+	"PutSubscriptionFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.PutSubscriptionFilterRequest), new(logs.PutSubscriptionFilterResult)
+	},
+	"DescribeSubscriptionFilters": func() (query.Decodable, protocol.Output) {
+		return new(logs.DescribeSubscriptionFiltersRequest), new(logs.DescribeSubscriptionFiltersResponse)
+	},
+	"DeleteSubscriptionFilter": func() (query.Decodable, protocol.Output) {
+		return new(logs.DeleteSubscriptionFilterRequest), new(logs.DeleteSubscriptionFilterResult)
+	},
+	"TagResource": func() (query.Decodable, protocol.Output) {
+		return new(logs.TagResourceRequest), new(logs.TagResourceResult)
+	},
+	"UntagResource": func() (query.Decodable, protocol.Output) {
+		return new(logs.UntagResourceRequest), new(logs.UntagResourceResult)
+	},
+	"ListTagsForResource": func() (query.Decodable, protocol.Output) {
+		return new(logs.ListTagsForResourceRequest), new(logs.ListTagsForResourceResponse)
+	},
+}

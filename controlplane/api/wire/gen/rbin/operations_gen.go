@@ -1,0 +1,67 @@
+// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package rbin
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Amazon Recycle Bin.
+var Service = &protocol.Service{
+	Name: "rbin", Signs: "rbin", Policy: "rbin", Protocols: []protocol.Protocol{protocol.RESTJSON},
+	Version: "2021-06-15", Namespace: "", Target: "", Global: false, Model: "models/apis/rbin/2021-06-15/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+	Routes: []protocol.Route{
+		{Action: "CreateRule", Method: "POST", Path: "/rules", Status: 201},
+		{Action: "DeleteRule", Method: "DELETE", Path: "/rules/{identifier}", Status: 204},
+		{Action: "GetRule", Method: "GET", Path: "/rules/{identifier}", Status: 200},
+		{Action: "ListRules", Method: "POST", Path: "/list-rules", Status: 200},
+		{Action: "ListTagsForResource", Method: "GET", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "LockRule", Method: "PATCH", Path: "/rules/{identifier}/lock", Status: 200},
+		{Action: "TagResource", Method: "POST", Path: "/tags/{resourceArn}", Status: 201},
+		{Action: "UnlockRule", Method: "PATCH", Path: "/rules/{identifier}/unlock", Status: 200},
+		{Action: "UntagResource", Method: "DELETE", Path: "/tags/{resourceArn}", Status: 204},
+		{Action: "UpdateRule", Method: "PATCH", Path: "/rules/{identifier}", Status: 200},
+	},
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateRule",
+	"DeleteRule",
+	"GetRule",
+	"ListRules",
+	"ListTagsForResource",
+	"LockRule",
+	"TagResource",
+	"UnlockRule",
+	"UntagResource",
+	"UpdateRule",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"CreateRule",
+	"GetRule",
+	"ListRules",
+	"UpdateRule",
+	"DeleteRule",
+	"LockRule",
+	"UnlockRule",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"CreateRule":          "{\"ResourceType\":\"EBS_SNAPSHOT\",\"RetentionPeriod\":{\"RetentionPeriodUnit\":\"DAYS\",\"RetentionPeriodValue\":1}}",
+	"GetRule":             "{\"identifier\":\"x\"}",
+	"ListRules":           "{\"ResourceType\":\"EBS_SNAPSHOT\"}",
+	"UpdateRule":          "{\"identifier\":\"x\"}",
+	"DeleteRule":          "{\"identifier\":\"x\"}",
+	"LockRule":            "{\"LockConfiguration\":{\"UnlockDelay\":{\"UnlockDelayUnit\":\"DAYS\",\"UnlockDelayValue\":7}},\"identifier\":\"x\"}",
+	"UnlockRule":          "{\"identifier\":\"x\"}",
+	"TagResource":         "{\"Tags\":[{\"Key\":\"x\",\"Value\":\"x\"}],\"resourceArn\":\"x\"}",
+	"UntagResource":       "{\"resourceArn\":\"x\",\"tagKeys\":[\"x\"]}",
+	"ListTagsForResource": "{\"resourceArn\":\"x\"}",
+}

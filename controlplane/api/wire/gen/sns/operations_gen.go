@@ -1,0 +1,99 @@
+// Code generated from models/apis/sns/2010-03-31/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+
+package sns
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Amazon Simple Notification Service.
+var Service = &protocol.Service{
+	Name: "sns", Signs: "sns", Policy: "sns", Protocols: []protocol.Protocol{protocol.AWSQuery},
+	Version: "2010-03-31", Namespace: "http://sns.amazonaws.com/doc/2010-03-31/", Target: "", Global: false, Model: "models/apis/sns/2010-03-31/api-2.json",
+	Operations: Operations, Minimal: Minimal,
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"AddPermission",
+	"CheckIfPhoneNumberIsOptedOut",
+	"ConfirmSubscription",
+	"CreatePlatformApplication",
+	"CreatePlatformEndpoint",
+	"CreateSMSSandboxPhoneNumber",
+	"CreateTopic",
+	"DeleteEndpoint",
+	"DeletePlatformApplication",
+	"DeleteSMSSandboxPhoneNumber",
+	"DeleteTopic",
+	"GetDataProtectionPolicy",
+	"GetEndpointAttributes",
+	"GetPlatformApplicationAttributes",
+	"GetSMSAttributes",
+	"GetSMSSandboxAccountStatus",
+	"GetSubscriptionAttributes",
+	"GetTopicAttributes",
+	"ListEndpointsByPlatformApplication",
+	"ListOriginationNumbers",
+	"ListPhoneNumbersOptedOut",
+	"ListPlatformApplications",
+	"ListSMSSandboxPhoneNumbers",
+	"ListSubscriptions",
+	"ListSubscriptionsByTopic",
+	"ListTagsForResource",
+	"ListTopics",
+	"OptInPhoneNumber",
+	"Publish",
+	"PublishBatch",
+	"PutDataProtectionPolicy",
+	"RemovePermission",
+	"SetEndpointAttributes",
+	"SetPlatformApplicationAttributes",
+	"SetSMSAttributes",
+	"SetSubscriptionAttributes",
+	"SetTopicAttributes",
+	"Subscribe",
+	"TagResource",
+	"Unsubscribe",
+	"UntagResource",
+	"VerifySMSSandboxPhoneNumber",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"CreateTopic",
+	"DeleteTopic",
+	"ListTopics",
+	"GetTopicAttributes",
+	"SetTopicAttributes",
+	"Subscribe",
+	"ConfirmSubscription",
+	"Unsubscribe",
+	"ListSubscriptions",
+	"ListSubscriptionsByTopic",
+	"GetSubscriptionAttributes",
+	"SetSubscriptionAttributes",
+	"Publish",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"CreateTopic":               "Name=x",
+	"DeleteTopic":               "TopicArn=x",
+	"ListTopics":                "",
+	"GetTopicAttributes":        "TopicArn=x",
+	"SetTopicAttributes":        "AttributeName=x&TopicArn=x",
+	"Subscribe":                 "Protocol=x&TopicArn=x",
+	"ConfirmSubscription":       "Token=x&TopicArn=x",
+	"Unsubscribe":               "SubscriptionArn=x",
+	"ListSubscriptions":         "",
+	"ListSubscriptionsByTopic":  "TopicArn=x",
+	"GetSubscriptionAttributes": "SubscriptionArn=x",
+	"SetSubscriptionAttributes": "AttributeName=x&SubscriptionArn=x",
+	"Publish":                   "Message=x",
+	"TagResource":               "ResourceArn=x&Tags.member.1.Key=x&Tags.member.1.Value=x",
+	"UntagResource":             "ResourceArn=x&TagKeys.member.1=x",
+	"ListTagsForResource":       "ResourceArn=x",
+}

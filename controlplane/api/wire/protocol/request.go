@@ -1,0 +1,147 @@
+package protocol
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Request is a call as its protocol carries it, before the action's own type has read it.
+// Servers hand it to each other.
+type Request struct {
+	Protocol Protocol
+	Action   string
+	Version  string     // of the API that the client asked for; most protocols have none
+	Form     url.Values // the action's parameters, in the Query protocols
+	Document []byte     // in the others
+	Payload  string     // the member that the document is, if it is one
+	Stale    bool       // the answer may be older than what others have read
+}
+
+// Read takes a request apart in one of the service's protocols. The parameters are not
+// looked at yet.
+func (s *Service) Read(p Protocol, r *http.Request, body []byte) (*Request, error) {
+	if p == RESTJSON {
+		return s.readREST(r, body)
+	}
+	if !p.inXML() {
+		return s.readDocument(p, r, body), nil
+	}
+	form, err := parseForm(r, body)
+	if err != nil {
+		return nil, err
+	}
+	out := &Request{Protocol: p, Action: form.Get("Action"), Version: form.Get("Version"), Form: form, Stale: form.Get("consistency") == "stale"}
+	if out.Version != "" && !versionForm.MatchString(out.Version) {
+		return nil, apierr.New("NoSuchVersion", "The requested version does not exist.")
+	}
+	for _, own := range []string{"Action", "Version"} {
+		if len(form[own]) > 1 {
+			return nil, apierr.New("MalformedQueryString", "The parameter %s was given %d times.", own, len(form[own]))
+		}
+		form.Del(own)
+	}
+	form.Del("consistency")
+	return out, nil
+}
+
+// readDocument reads a call whose action is named in the head: by X-Amz-Target with JSON, and by
+// the path /service/TARGET/operation/ACTION with CBOR. An action of another service is none.
+func (s *Service) readDocument(p Protocol, r *http.Request, body []byte) *Request {
+	action, ok := s.targeted(r.Header.Get(target))
+	if p == CBOR {
+		var of string
+		of, action, ok = strings.Cut(strings.TrimPrefix(r.URL.Path, "/service/"), "/operation/")
+		ok = ok && of == s.Target
+	}
+	if !ok {
+		action = ""
+	}
+	return &Request{Protocol: p, Action: action, Document: body, Stale: r.URL.Query().Get("consistency") == "stale"}
+}
+
+// targeted returns the action of a header X-Amz-Target. Some of Amazon's clients leave out what is
+// before the last dot of a target: CloudTrail_20131101 of com.amazonaws.cloudtrail.v20131101.
+func (s *Service) targeted(header string) (action string, ok bool) {
+	at := strings.LastIndexByte(header, '.')
+	if at < 0 || s.Target == "" {
+		return "", false
+	}
+	return header[at+1:], header[:at] == s.Target || at > 0 && strings.HasSuffix(s.Target, "."+header[:at])
+}
+
+// versionForm is what versions look like. All are taken: the parameters of one are the same
+// in all that clients still send.
+var versionForm = regexp.MustCompile(`^20\d\d-\d\d-\d\d$`)
+
+// parseForm merges the parameters of the URL and the body, without those of the
+// signature.
+func parseForm(r *http.Request, body []byte) (url.Values, error) {
+	form, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
+		return nil, apierr.New("MalformedQueryString", "The query string contains a syntax error.")
+	}
+	for name := range form {
+		if strings.HasPrefix(name, "X-Amz-") {
+			delete(form, name)
+		}
+	}
+	if len(body) == 0 {
+		return form, nil
+	}
+	kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";")
+	if kind = strings.TrimSpace(kind); kind != "" && !strings.EqualFold(kind, "application/x-www-form-urlencoded") {
+		return nil, apierr.New("MalformedQueryString", "The body must be a form (application/x-www-form-urlencoded), not %q.", clip(kind))
+	}
+	inBody, err := url.ParseQuery(string(body))
+	if err != nil {
+		return nil, apierr.New("MalformedQueryString", "The request's body contains a syntax error.")
+	}
+	for name, values := range inBody {
+		form[name] = append(form[name], values...)
+	}
+	return form, nil
+}
+
+// Tree returns the request's parameters.
+func (r *Request) Tree() (*query.Node, error) {
+	switch r.Protocol {
+	case JSON10, JSON11:
+		return query.ParseJSON(r.Document)
+	case CBOR:
+		return query.ParseCBOR(r.Document)
+	case RESTJSON:
+		return r.tree()
+	}
+	return query.Parse(r.Form)
+}
+
+// Digest is the same for the same parameters, in whatever order they were sent, except the
+// client token and the wish for a dry run. A document's is that of its bytes: clients write the
+// same parameters in the same way.
+func (r *Request) Digest() string {
+	if !r.Protocol.inXML() {
+		sum := sha256.Sum256(append([]byte{byte(r.Protocol)}, r.Form.Encode()+"\n"+string(r.Document)...))
+		return hex.EncodeToString(sum[:])
+	}
+	names := make([]string, 0, len(r.Form))
+	for name := range r.Form {
+		if name != "ClientToken" && name != "DryRun" {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	h := sha256.New()
+	for _, name := range names {
+		_, _ = io.WriteString(h, url.QueryEscape(name)+"="+url.QueryEscape(r.Form.Get(name))+"&")
+	}
+	return hex.EncodeToString(h.Sum(nil))
+}

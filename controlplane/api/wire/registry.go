@@ -1,0 +1,329 @@
+package wire
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Spec describes an action.
+type Spec struct {
+	Service string // "ec2" if empty
+	Name    string
+	// Mutates says that the handler writes; it then runs in an update, once, on the
+	// leader.
+	Mutates bool
+	// Hosts says that the handler, which does not write, needs the hosts: they are connected to the
+	// leader, so it runs there.
+	Hosts bool
+	// Resource is what the action is about ("instance"), for authorisation.
+	Resource string
+	// Partial says what of the action is missing, for the coverage page. Empty means
+	// that nothing is.
+	Partial string
+}
+
+// Input is a generated request structure.
+type Input interface {
+	query.Decodable
+	// AsksDryRun reports whether the request is a dry run, and whether the action has
+	// that parameter.
+	AsksDryRun() (asked, has bool)
+	// Idempotency returns the client token, and whether the action has that parameter.
+	Idempotency() (token *string, has bool)
+}
+
+// Action is a registered action. C is what handlers are called with.
+type Action[C any] struct {
+	Spec
+	Of *Service
+
+	newInput func() Input
+	check    func(Input) error
+	prepare  func(context.Context, Input) (any, error)
+	handle   func(C, Input) (Output, error)
+	replay   func(C, string) (Output, error)
+	scope    func(C, Input) string
+	try      func(C, Input) error
+	awaits   func(C, string) bool
+
+	resources func(C, Input) []Resource
+}
+
+// Registry holds the actions of all services.
+type Registry[C any] struct {
+	services map[string]*Service
+	signs    map[string][]*Service // by the name in a signature
+	actions  map[string]*Action[C] // by service and name
+	about    map[string]func(C, string, Input) []Resource
+}
+
+// NewRegistry returns a registry without actions.
+func NewRegistry[C any](services ...*Service) *Registry[C] {
+	r := &Registry[C]{services: map[string]*Service{}, signs: map[string][]*Service{}, actions: map[string]*Action[C]{}, about: map[string]func(C, string, Input) []Resource{}}
+	for _, s := range services {
+		r.Add(s)
+	}
+	return r
+}
+
+// Add has the registry know a service, of which actions are then registered. It may be there
+// already.
+func (r *Registry[C]) Add(s *Service) {
+	if r.services[s.Name] == nil {
+		r.services[s.Name] = s
+		r.signs[s.Signs] = append(r.signs[s.Signs], s)
+	}
+}
+
+// Handle registers an action. A name that AWS does not have, or one that is taken,
+// is a mistake in the program and panics.
+func Handle[C, In, Out any, PIn interface {
+	*In
+	Input
+}](r *Registry[C], s Spec, handle func(C, *In) (*Out, error)) {
+	HandlePrepared[C, In, Out, PIn](r, s, nil, handle)
+}
+
+// HandlePrepared registers an action with a part that runs before the transaction:
+// what is slow or random, such as making a key. The handler finds its result in the
+// call's Prepared. It may run although the handler then refuses the request.
+func HandlePrepared[C, In, Out any, PIn interface {
+	*In
+	Input
+}](r *Registry[C], s Spec, prepare func(context.Context, *In) (any, error), handle func(C, *In) (*Out, error)) {
+	if s.Service == "" {
+		s.Service = EC2.Name
+	}
+	of := r.services[s.Service]
+	if of == nil || !of.Knows(s.Name) {
+		panic(fmt.Sprintf("wire: AWS has no action %s of %q, or the registry lacks the service", s.Name, s.Service))
+	}
+	if r.actions[key(s.Service, s.Name)] != nil {
+		panic(fmt.Sprintf("wire: %s is registered twice", s.Name))
+	}
+	if !of.Writes(new(Out)) {
+		panic(fmt.Sprintf("wire: the answer of %s cannot be written in the protocols of %s", s.Name, s.Service))
+	}
+	a := &Action[C]{
+		Spec: s, Of: of,
+		newInput: func() Input { return PIn(new(In)) },
+		handle: func(c C, in Input) (Output, error) {
+			out, err := handle(c, (*In)(in.(PIn)))
+			if err != nil {
+				return nil, err
+			}
+			return out, nil
+		},
+	}
+	if prepare != nil {
+		a.prepare = func(ctx context.Context, in Input) (any, error) { return prepare(ctx, (*In)(in.(PIn))) }
+	}
+	r.actions[key(s.Service, s.Name)] = a
+}
+
+// Check adds to a registered action a check of values that looks at nothing but the
+// request. Here and below a name without its service, as in ssm:PutParameter, is EC2's. It runs before a dry run is answered, as EC2's does.
+func Check[C, In any, PIn interface {
+	*In
+	Input
+}](r *Registry[C], name string, check func(*In) error) {
+	r.must(name).check = func(in Input) error { return check((*In)(in.(PIn))) }
+}
+
+// Replay says how to answer a repeated client token of an action from the id
+// that the first call left in Made, where the answer is to show the present state
+// of things. Other actions get the first answer again, byte for byte.
+func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (*Out, error)) {
+	r.must(name).replay = func(c C, made string) (Output, error) {
+		out, err := again(c, made)
+		if err != nil {
+			return nil, err
+		}
+		return out, nil
+	}
+}
+
+// TokenScope says within what a client token of an action counts once, such as a zone;
+// empty is the whole region.
+func TokenScope[C, In any, PIn interface {
+	*In
+	Input
+}](r *Registry[C], name string, scope func(C, *In) string) {
+	r.must(name).scope = func(c C, in Input) string { return scope(c, (*In)(in.(PIn))) }
+}
+
+// DryRun adds to a registered action what a dry run looks at besides the values of the
+// request. try must change nothing. Dry runs of other actions do not look at what a request
+// names: clients send made-up ids to them.
+func DryRun[C, In any, PIn interface {
+	*In
+	Input
+}](r *Registry[C], name string, try func(C, *In) error) {
+	r.must(name).try = func(c C, in Input) error { return try(c, (*In)(in.(PIn))) }
+}
+
+func (r *Registry[C]) must(name string) *Action[C] {
+	if !strings.Contains(name, ":") {
+		name = key(EC2.Name, name)
+	}
+	a := r.actions[name]
+	if a == nil {
+		panic(fmt.Sprintf("wire: %s is not registered yet", name))
+	}
+	return a
+}
+
+func key(service, name string) string { return service + ":" + name }
+
+// Service returns the service of a name, or nil.
+func (r *Registry[C]) Service(name string) *Service { return r.services[name] }
+
+// Signed returns the services that sign under the name of a credential scope.
+func (r *Registry[C]) Signed(name string) []*Service { return r.signs[name] }
+
+// Route finds out for which of some services a request is, and reads it in the protocol that
+// it is in.
+func (r *Registry[C]) Route(of []*Service, m *http.Request, body []byte) (*Service, *Request, error) {
+	in, err := of[0].Read(of[0].Spoken(m), m, body)
+	if err != nil {
+		return nil, nil, err
+	}
+	return protocol.Choose(of, in), in, nil
+}
+
+// Services yields the services in the order of their names.
+func (r *Registry[C]) Services() iter.Seq[*Service] {
+	return func(yield func(*Service) bool) {
+		for _, name := range slices.Sorted(maps.Keys(r.services)) {
+			if !yield(r.services[name]) {
+				return
+			}
+		}
+	}
+}
+
+// Actions yields the registered actions in the order of service and name.
+func (r *Registry[C]) Actions() iter.Seq[*Action[C]] {
+	return func(yield func(*Action[C]) bool) {
+		for _, k := range slices.Sorted(maps.Keys(r.actions)) {
+			if !yield(r.actions[k]) {
+				return
+			}
+		}
+	}
+}
+
+// Find returns an action, or the error that EC2 has for a name without one.
+func (r *Registry[C]) Find(service *Service, name string) (*Action[C], error) {
+	if name == "" {
+		return nil, apierr.New("MissingAction", "The request must contain the parameter Action.")
+	}
+	if a := r.actions[key(service.Name, name)]; a != nil {
+		return a, nil
+	}
+	if service.Knows(name) && strings.Contains(name, "ClassicLink") {
+		// It is gone everywhere. Clients know this message, as some regions never had it.
+		return nil, apierr.New("UnsupportedOperation", "The functionality you requested is not available in this region.")
+	}
+	if service.Knows(name) {
+		return nil, apierr.New("UnsupportedOperation", "The operation %s is not supported.", name)
+	}
+	return nil, apierr.New("InvalidAction", "The action %s is not valid for this web service.", clip(name))
+}
+
+// Decode reads the action's request from a form, which must hold the action's own
+// parameters and nothing else.
+func (a *Action[C]) Decode(form url.Values) (Input, error) { return a.Read(&Request{Form: form}) }
+
+// Read reads the action's request, which must have the action's own parameters and nothing
+// else.
+func (a *Action[C]) Read(r *Request) (Input, error) {
+	tree, err := r.Tree()
+	if err != nil {
+		return nil, err
+	}
+	in := a.newInput()
+	if err := query.Decode(tree, in); err != nil {
+		return nil, err
+	}
+	if token, _ := in.Idempotency(); token != nil && !validToken(*token) {
+		return nil, apierr.New("InvalidParameterValue", "The value of parameter ClientToken is invalid. Expecting up to 64 ASCII characters.")
+	}
+	if a.check != nil {
+		return in, a.check(in)
+	}
+	return in, nil
+}
+
+// HasDryRun reports whether the action has the parameter DryRun.
+func (a *Action[C]) HasDryRun() bool { _, has := a.newInput().AsksDryRun(); return has }
+
+// HasToken reports whether the action has the parameter ClientToken.
+func (a *Action[C]) HasToken() bool { _, has := a.newInput().Idempotency(); return has }
+
+// Awaits has a registered action answer only when something has come about that its change began:
+// arrived is called again and again with the id that the call left in Made, for as long as clients wait.
+func Awaits[C any](r *Registry[C], name string, arrived func(C, string) bool) {
+	r.must(name).awaits = arrived
+}
+
+// Arrived reports whether what the action awaits is so.
+func (a *Action[C]) Arrived(c C, made string) bool {
+	return a.awaits == nil || made == "" || a.awaits(c, made)
+}
+
+// Prepare runs what the action does ahead of the transaction.
+func (a *Action[C]) Prepare(ctx context.Context, in Input) (any, error) {
+	if a.prepare == nil {
+		return nil, nil
+	}
+	return a.prepare(ctx, in)
+}
+
+// Call runs the handler.
+func (a *Action[C]) Call(c C, in Input) (Output, error) { return a.handle(c, in) }
+
+// Replay answers a repeated client token from what the first call made; ok is false
+// if the action has no way of its own.
+func (a *Action[C]) Replay(c C, made string) (out Output, ok bool, err error) {
+	if a.replay == nil || made == "" {
+		return nil, false, nil
+	}
+	out, err = a.replay(c, made)
+	return out, true, err
+}
+
+// TokenScope returns within what the request's client token counts.
+func (a *Action[C]) TokenScope(c C, in Input) string {
+	if a.scope == nil {
+		return ""
+	}
+	return a.scope(c, in)
+}
+
+// Tries reports whether a dry run looks at the state.
+func (a *Action[C]) Tries() bool { return a.try != nil }
+
+// Try finds out for a dry run whether the request names what is there.
+func (a *Action[C]) Try(c C, in Input) error { return a.try(c, in) }
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if len(s) > 100 {
+		return s[:100] + "..."
+	}
+	return s
+}
+
+// Replays reports whether the action has its own way to answer a repeated token.
+func (a *Action[C]) Replays() bool { return a.replay != nil }

@@ -1,0 +1,306 @@
+// Package control has the loops that run on the leader alone: what must happen because
+// time passes, and what must be there before the first call. What happens because
+// somebody asked, or a host reported, is done in that very transaction.
+package control
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"iter"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/loop"
+)
+
+// Control runs the loops.
+type Control struct {
+	DB     store.DB
+	Log    *slog.Logger
+	Resync time.Duration
+	// Ensure makes what every account is to have; it is run at the start and now and then.
+	Ensure func(tx *store.Tx) error
+	// Fenced reports whether the marked guests of a host have ended for certain, as it has
+	// not been heard for its lease and more; nil is never.
+	Fenced func(host string) bool
+	// Services are the loops of services, besides control's own.
+	Services []Loop
+	// Placement is the operator's policy for the hosts.
+	Placement scheduler.Policy
+	// Now is this server's wall clock; nil is time.Now.
+	Now func() time.Time
+}
+
+// Loop is something that time brings: which keys there are, and what to do with one.
+type Loop struct {
+	Name string
+	Keys func(v store.View) iter.Seq[string]
+	// Do does what is due of a key. A positive duration asks to be called again after it; else the next
+	// look at all keys, or Hint, tells.
+	Do func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error)
+	// Hint passes on the keys for which a written row may have made something due, so that they need
+	// not wait for the next look. Nil is none.
+	Hint func(v store.View, w store.Write, hint func(key string))
+	// Rarely is how many times Resync lies between two looks at all keys; 0 is 1.
+	Rarely  int
+	Workers int              // how many keys at once; 0 is 1
+	Timeout time.Duration    // of one Do; 0 is ten seconds
+	Backoff [2]time.Duration // the pauses after errors, first and longest; 0 are 0.1 and 10 seconds
+}
+
+// scans is how many times less often than other things instances and boots are gone through:
+// there may be a million, and what changes is hinted at.
+const scans = 60
+
+// loops is the table of control's own loops.
+func (c *Control) loops() []Loop {
+	soon := [2]time.Duration{100 * time.Millisecond, 5 * time.Second}
+	return []Loop{
+		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4},
+		{Name: "accounts", Keys: One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
+		{Name: "client tokens", Keys: One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
+		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
+		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Rarely: scans, Backoff: soon},
+		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
+		{Name: "hosts", Keys: One, Do: c.index, Rarely: 2},
+		{Name: "capacity reservation", Keys: keysOf(store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }),
+			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
+				return lifecycle.ReconcileReservation(tx, c.Placement, id)
+			})},
+		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
+			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
+		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
+			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
+		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Rarely: 6},
+		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Rarely: 6},
+	}
+}
+
+var reconcileNAT = when("TendNATGateway", lifecycle.NATDue, func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcileNAT(tx, id) })
+
+// when makes a loop's Do of one update that is due at a time; zero is never.
+func when(action string, due func(r store.Reader, id string, now time.Time) time.Time, do func(tx *store.Tx, id string, now time.Time) error) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
+	return func(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+		at := due(db.Stale(), id, now)
+		if at.IsZero() {
+			return 0, nil
+		}
+		if wait := at.Sub(now); wait > 0 {
+			return min(wait, time.Hour), nil
+		}
+		return 0, db.Update(ctx, store.Meta{Action: action, Actor: "control"}, func(tx *store.Tx) error { return do(tx, id, now) })
+	}
+}
+
+// always is for what is due at a time that does not depend on the present one.
+func always(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
+	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
+}
+
+// One is the key of loops that look at everything at once.
+func One(store.View) iter.Seq[string] { return func(yield func(string) bool) { yield("all") } }
+
+func keysOf[R any](t *store.Table[R], id func(*R) string) func(store.View) iter.Seq[string] {
+	return func(v store.View) iter.Seq[string] {
+		return func(yield func(string) bool) {
+			for row := range t.List(v) {
+				if !yield(id(row)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Run works until ctx ends. On a server that is not the leader every step is refused,
+// and tried again.
+func (c *Control) Run(ctx context.Context) {
+	table := slices.Concat(c.loops(), c.Services)
+	running := make([]*loop.Loop[string], len(table))
+	for n, l := range table {
+		if l.Backoff[0] == 0 {
+			l.Backoff = [2]time.Duration{100 * time.Millisecond, 10 * time.Second}
+		}
+		running[n] = &loop.Loop[string]{
+			Name: l.Name, Keys: func() iter.Seq[string] { return l.Keys(c.DB.Stale()) },
+			Do:     func(ctx context.Context, key string) (time.Duration, error) { return l.Do(ctx, c.DB, key, c.now()) },
+			Resync: time.Duration(max(l.Rarely, 1)) * c.Resync, Workers: max(l.Workers, 1), Timeout: cmp.Or(l.Timeout, 10*time.Second), Backoff: l.Backoff, Log: c.Log,
+		}
+	}
+	var all sync.WaitGroup
+	feed := c.DB.Follow() // before the loops look at everything
+	all.Go(func() { c.follow(ctx, feed, table, running) })
+	for _, l := range running {
+		all.Go(func() { l.Run(ctx) })
+	}
+	all.Wait()
+}
+
+// follow passes on what was written to the loops that want hints.
+func (c *Control) follow(ctx context.Context, feed *store.Follower, table []Loop, running []*loop.Loop[string]) {
+	for range store.Commits(c.DB, ctx.Done()) {
+		wrote, known := feed.Next()
+		for n, l := range table {
+			if l.Hint == nil {
+				continue
+			}
+			if !known {
+				running[n].HintAll()
+			}
+			for _, w := range wrote {
+				l.Hint(feed.View(), w, running[n].Hint)
+			}
+		}
+	}
+}
+
+func hintInstance(v store.View, w store.Write, hint func(string)) {
+	if _, i, _ := store.Instances.In(w); i != nil {
+		hint(i.ID)
+	}
+	if _, b, _ := store.Boots.In(w); b != nil {
+		hint(b.Instance)
+	}
+	if was, is, _ := store.Hosts.In(w); was != nil && is == nil {
+		for b := range store.Boots.By(v, "host", was.ID) {
+			hint(b.Instance)
+		}
+	}
+}
+
+func hintTarget(_ store.View, w store.Write, hint func(string)) {
+	if _, t, _ := store.Targets.In(w); t != nil {
+		hint(t.ID)
+	}
+}
+
+func hintMigration(_ store.View, w store.Write, hint func(string)) {
+	if _, b, _ := store.Boots.In(w); b != nil && b.Incoming() {
+		hint(b.ID)
+	}
+}
+
+// instances yields the instances that time changes.
+func (c *Control) instances(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		now := c.now()
+		for i := range store.Instances.List(v) {
+			if waits(v, i) || !lifecycle.DueAt(v, i.ID, now).IsZero() {
+				if !yield(i.ID) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// waits reports whether an instance is to be started again when it is its turn.
+func waits(v store.View, i *model.Instance) bool {
+	b := lifecycle.Boot(v, i)
+	return b != nil && b.Waits() && b.Phase < model.PhaseEnded && i.Effective() == model.WantRunning
+}
+
+// instance settles one instance, if it is due.
+func (c *Control) instance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	v := db.Stale()
+	due := lifecycle.DueAt(v, id, now)
+	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > c.Resync) {
+		return c.Resync, nil // others go first: nothing of its own will tell when they have
+	}
+	if due.IsZero() {
+		return 0, nil
+	}
+	if wait := due.Sub(now); wait > 0 {
+		return min(wait, time.Hour), nil
+	}
+	again := false
+	err := db.Update(ctx, store.Meta{Action: "Settle", Actor: "control"}, func(tx *store.Tx) (err error) {
+		if err := lifecycle.PlaceAnew(tx, id, c.Placement); err != nil {
+			return err
+		}
+		again, err = lifecycle.SettleAt(tx, id, now)
+		return err
+	})
+	if err == nil && again {
+		return time.Millisecond, nil
+	}
+	return c.Resync, err // what could not be done, for want of room, is tried again
+}
+
+func (c *Control) now() time.Time {
+	if c.Now != nil {
+		return c.Now()
+	}
+	return time.Now()
+}
+
+// forgetAtOnce bounds how many client tokens one update forgets.
+const forgetAtOnce = 1000
+
+// forgetTokens deletes the client tokens that are older than a day. There is one for nearly each launch of that day, so
+// they are searched outside the update, where they hold nobody up.
+func forgetTokens(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+	const life = 24 * time.Hour
+	var old []string
+	for t := range store.ClientTokens.List(db.Stale()) {
+		if now.Sub(t.At) > life {
+			old = append(old, strings.Clone(t.ID)) // without the rest of its row
+		}
+	}
+	for some := range slices.Chunk(old, forgetAtOnce) {
+		err := db.Update(ctx, store.Meta{Action: "ForgetClientTokens", Actor: "control"}, func(tx *store.Tx) error {
+			for _, id := range some {
+				if t := store.ClientTokens.Get(tx, id); t != nil && tx.Now().Sub(t.At) > life { // else it was used again
+					if err := store.ClientTokens.Delete(tx, id); err != nil {
+						return err
+					}
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return 0, err
+		}
+	}
+	return 0, nil
+}
+
+func (c *Control) ensure(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
+	return 0, db.Update(ctx, store.Meta{Action: "EnsureAccounts", Actor: "control"}, func(tx *store.Tx) error {
+		if err := errors.Join(lifecycle.ForgetReleased(tx), lifecycle.ForgetTasks(tx)); err != nil {
+			return err
+		}
+		return c.Ensure(tx)
+	})
+}
+
+// RootAccount makes the operator's own account and its access key, from the
+// configuration. A changed secret takes effect; other keys stay. A key that was ended, or that another
+// takes the place of, stays as it is.
+func RootAccount(tx *store.Tx, account, key, secret string) error {
+	if store.Accounts.Get(tx, account) == nil {
+		if err := store.Accounts.Put(tx, &model.Account{ID: account, Name: "root", Created: tx.Now()}); err != nil {
+			return err
+		}
+	}
+	row := model.AccessKey{ID: key, Secret: secret, Account: account, User: "root", Created: tx.Now()}
+	if old := store.AccessKeys.Get(tx, key); old != nil {
+		if old.Secret == secret && old.Account == account || old.Ended || !old.Until.IsZero() {
+			return nil
+		}
+		row.Created = old.Created
+	}
+	return store.AccessKeys.Put(tx, &row)
+}

@@ -1,0 +1,47 @@
+package control
+
+import (
+	"context"
+	"iter"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func (c *Control) fenced(host string) bool { return c.Fenced != nil && c.Fenced(host) }
+
+// lost yields the instances that their hosts have lost.
+func (c *Control) lost(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		each := func(boots iter.Seq[*model.Boot]) bool {
+			for b := range boots {
+				i := store.Instances.Get(v, b.Instance)
+				if i != nil && i.Epoch == b.Epoch && lifecycle.Lost(v, i, c.fenced) && !yield(i.ID) {
+					return false
+				}
+			}
+			return true
+		}
+		if !each(store.Boots.By(v, "waiting", "fenced")) {
+			return
+		}
+		for h := range store.Hosts.List(v) { // without shared storage nothing of a host can be started elsewhere
+			if h.Storage != "" && c.fenced(h.ID) && !each(store.Boots.By(v, "host", h.ID)) {
+				return
+			}
+		}
+	}
+}
+
+// recover starts a lost instance elsewhere.
+func (c *Control) recover(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
+	v := db.Stale()
+	if i := store.Instances.Get(v, id); i == nil || !lifecycle.Lost(v, i, c.fenced) {
+		return 0, nil
+	}
+	return 0, db.Update(ctx, store.Meta{Action: "RecoverInstance", Actor: "control"}, func(tx *store.Tx) error {
+		return lifecycle.Recover(tx, id, c.Placement, c.fenced)
+	})
+}

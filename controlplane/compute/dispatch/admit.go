@@ -1,0 +1,103 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// leaderWait is how long an agent is kept waiting for a leader before it gets the answer that there
+// is none.
+const leaderWait = 2 * time.Second
+
+// prove checks that a caller is the host that it says it is.
+func (s *Server) prove(ctx context.Context, host string) error {
+	if s.HostOf == nil {
+		return nil
+	}
+	if proven, ok := s.HostOf(ctx); ok && proven != host {
+		return status.Errorf(codes.PermissionDenied, "the certificate is %s's, not %s's", proven, host)
+	}
+	return nil
+}
+
+// admit registers a host, or returns where it is to go instead. That it was written, or
+// that there was nothing to write, shows that this server leads.
+func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
+	for {
+		if elsewhere := s.redirect(ctx); elsewhere != nil {
+			return elsewhere, nil
+		}
+		own, cancel := context.WithCancel(ctx)
+		moved := make(chan struct{})
+		go func() {
+			defer close(moved)
+			select {
+			case <-s.displaced(own): // a write may wait long for others that have gone
+				cancel()
+			case <-own.Done():
+			}
+		}()
+		err := s.register(own, hello)
+		cancel()
+		<-moved
+		if err == nil || s.Leader == nil || ctx.Err() != nil || !errors.Is(err, store.ErrNotLeader) && !errors.Is(err, store.ErrUnknownOutcome) {
+			return nil, err
+		}
+	}
+}
+
+// redirect returns where an agent is to go, nil if it is right here. Only the leader serves
+// agents: leases are in its memory, and what hosts report it alone can write.
+func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
+	if s.Leader == nil {
+		return nil
+	}
+	limit := time.After(leaderWait)
+	for {
+		here, leader, changed := s.Leader()
+		if here {
+			return nil
+		}
+		to := &agentpb.Redirect{Address: leader, Servers: s.servers(s.DB.Stale()).Servers}
+		if leader != "" {
+			return to
+		}
+		select {
+		case <-changed:
+		case <-limit:
+			return to
+		case <-ctx.Done():
+			return to
+		}
+	}
+}
+
+// displaced returns a channel that is closed when this server serves agents no more.
+func (s *Server) displaced(ctx context.Context) <-chan struct{} {
+	over := make(chan struct{})
+	if s.Leader == nil {
+		return over
+	}
+	go func() {
+		for {
+			here, _, changed := s.Leader()
+			if !here {
+				close(over)
+				return
+			}
+			select {
+			case <-changed:
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+	return over
+}

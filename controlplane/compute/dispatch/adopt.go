@@ -1,0 +1,62 @@
+package dispatch
+
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// Adoption reads what a stray guest's host knows of it as rows. One that has ended is adopted
+// as a stopped instance.
+func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
+	g := guest(stray)
+	b, m := g.Boot, g.Boot.GetMetadata()
+	if len(b.GetInterfaces()) == 0 || m.GetAccount() == "" || g.Volume == nil {
+		return nil, fmt.Errorf("%s: its host does not know enough of it", stray.Instance)
+	}
+	began := time.Unix(0, b.AcceptedUnixNano).UTC()
+	out := &lifecycle.Adoption{
+		Instance: model.Instance{
+			ID: b.InstanceId, Owned: stray.Owned, Zone: m.Zone, ReservationID: m.ReservationId, LaunchIndex: int(m.LaunchIndex), ImageID: m.AmiId,
+			Type: m.InstanceType, Arch: m.Arch, KeyName: m.KeyName, PublicKey: m.PublicKey, SubnetID: b.Interfaces[0].SubnetId, VPCID: b.Interfaces[0].VpcId,
+			RootVolume: b.RootVolume, RootDevice: b.RootDevice, UserData: m.UserData, Tags: m.Tags, ShutdownAction: cmp.Or(b.ShutdownAction, "stop"),
+			Metadata: model.MetadataOptions{
+				HTTPTokens: m.HttpTokens, HopLimit: int(m.HopLimit), HTTPEndpoint: m.HttpEndpoint, InstanceTags: m.InstanceTags, HTTPIPv6: "disabled",
+			},
+			LaunchTime: began, Created: began, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
+		},
+		Boot: model.Boot{
+			ID: model.BootID(b.InstanceId, b.Epoch), Instance: b.InstanceId, Epoch: b.Epoch, Host: stray.Host, VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib),
+			Network: model.NetworkSize{Interfaces: int(b.MaxInterfaces), BaselineMbps: int(b.BaselineMbps), BurstMbps: int(b.BurstMbps)},
+			Created: began, Placement: "adopted where it ran", Account: stray.Account, Phase: model.PhaseRunning,
+		},
+		Volume: model.Volume{
+			ID: b.RootVolume, Owned: stray.Owned, Zone: m.Zone, Host: stray.Host, SizeGiB: int(g.Volume.SizeGib), Type: "gp3", ImageDigest: g.Volume.ImageDigest,
+			Instance: b.InstanceId, Device: b.RootDevice, DeleteOnTermination: true, State: model.VolumeInUse,
+		},
+	}
+	hardware := fromHardware(b.Hardware)
+	out.Boot.Hardware = hardware
+	// The next start compares the topology with the type's, and clears Custom if they are equal.
+	out.Instance.CPU = model.CPUOptions{
+		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,
+	}
+	if !stray.Holds() {
+		out.Instance.Desired, out.Boot.Phase, out.Boot.Cause = model.WantStopped, model.PhaseEnded, model.EndAsked
+	}
+	for _, n := range b.Interfaces {
+		out.Interfaces = append(out.Interfaces, fromInterface(stray, n))
+		out.Instance.Interfaces = append(out.Instance.Interfaces, n.Id)
+	}
+	return out, nil
+}
+
+// addr reads an address; what is none is the zero Addr.
+func addr(text string) netip.Addr {
+	a, _ := netip.ParseAddr(text)
+	return a
+}

@@ -1,0 +1,420 @@
+package dispatch
+
+import (
+	"cmp"
+	"maps"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// assigner makes items of rows.
+type assigner struct {
+	r    store.Reader
+	host string // whose they are; empty for what many hosts have
+	// items are what the host has, and needs the names of the shared ones that it needs.
+	items map[string]*agentpb.Item
+	needs map[string]bool
+}
+
+func (a *assigner) put(key string, item *agentpb.Item) {
+	item.Key = key
+	a.items[key] = item
+}
+
+// because puts what the host has because of a row, and reports whether there is such a row of
+// this host.
+func (a *assigner) because(of source) bool {
+	switch of.kind {
+	case ofBoots:
+		return a.boots(of.id)
+	case ofVolume:
+		v := store.Volumes.Get(a.r, of.id)
+		switch {
+		case v == nil || !slices.Contains(v.Hosts(), a.host):
+			return false
+		case v.Host == a.host:
+			a.volume(v, false)
+		default:
+			a.elsewhere(v)
+		}
+	case ofNAT:
+		return a.nat(of.id)
+	case ofStray:
+		return a.stray(of.id)
+	case ofSnapshot:
+		return a.snapshot(of.id)
+	case ofExport:
+		return a.export(of.id)
+	case ofLine:
+		return a.line(of.id)
+	case ofHost:
+		h := store.Hosts.Get(a.r, a.host)
+		if h != nil && h.Underlay.IsValid() {
+			a.needs[machines] = true
+		}
+		if h != nil && slices.Contains(h.Features, model.FeatureSavedMemory) {
+			a.templates(h)
+		}
+	}
+	return true
+}
+
+// boots puts an instance's boot on this host: the newest, unless that is released. The host was
+// done with older ones before it began the newest, and says nothing of them any more.
+func (a *assigner) boots(instance string) (there bool) {
+	var released int64
+	for b := range store.Boots.By(a.r, "instance", instance) {
+		if b.Host == a.host && b.Phase >= model.PhaseReleased {
+			released = max(released, b.Epoch)
+		}
+	}
+	for b := range store.Boots.By(a.r, "instance", instance) {
+		if b.Host != a.host {
+			continue
+		}
+		there = true
+		i := store.Instances.Get(a.r, instance)
+		if b.Epoch <= released || i == nil || b.Waits() && b.Epoch == i.Epoch && i.Effective() == model.WantRunning {
+			continue
+		}
+		a.boot(b, i)
+		a.flowLogs(i)
+		a.needs["vpc "+i.VPCID] = true
+		for _, n := range a.interfaces(i) {
+			for _, g := range n.Groups {
+				a.needs["rules "+g] = true
+			}
+		}
+	}
+	return there
+}
+
+// shared makes an item that many hosts have. They need others with it, and the interfaces of
+// some VPCs are to be put into it.
+func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) {
+	kind, id, _ := strings.Cut(name, " ")
+	switch kind {
+	case "vpc":
+		return a.vpc(id), a.peers(id), a.namesFrom(id)
+	case "rules", "members":
+		return a.group(id, kind == "rules")
+	case "list":
+		return a.list(id), nil, nil
+	case "flowlog":
+		return a.flowLog(id), nil, nil
+	}
+	return a.members(), nil, nil
+}
+
+func (a *assigner) volume(v *model.Volume, incoming bool) {
+	iops, throughput := v.Bounds()
+	out := &agentpb.Volume{
+		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
+		Exists: a.exists(v), Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
+	}
+	if from := store.Hosts.Get(a.r, v.From); from != nil {
+		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves}
+	}
+	a.origin(v, out)
+	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
+}
+
+// origin says what snapshot a volume begins as.
+func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
+	if v.ImageDigest != "" || v.SnapshotID == "" {
+		return
+	}
+	out.Snapshot, out.Loading = v.SnapshotID, v.Loading // without the key too: an empty volume in its place would be worse than none
+	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
+	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
+		out.SnapshotKey = plainKey(s)
+	}
+}
+
+// elsewhere is what a host has of a volume that is another's: the file that is copied there, or one
+// that is to go.
+func (a *assigner) elsewhere(v *model.Volume) {
+	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
+	if v.From == a.host {
+		out.To = v.Host
+		if v.Loading { // its file is completed before it goes
+			a.origin(v, out)
+		}
+	} else {
+		out.Deleted = true
+	}
+	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
+}
+
+// exists says whether a boot that ran before this one has had the volume. To say so of the root of
+// the first boot too, once it has, would be one more update for each launch.
+func (a *assigner) exists(v *model.Volume) bool {
+	if v.Made || v.Attachment != "" {
+		return v.Made
+	}
+	i := store.Instances.Get(a.r, v.Instance)
+	if v.State == model.VolumeCreating || i == nil || i.Epoch <= 1 {
+		return false
+	}
+	b := lifecycle.Boot(a.r, i)
+	return b == nil || !b.First
+}
+
+// want says what the host is to do with a boot. One of an older epoch is to go, and one
+// that has ended never runs again.
+func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
+	if b.Incoming() {
+		return agentpb.Boot_WANT_RUNNING
+	}
+	if b.Epoch != i.Epoch {
+		return agentpb.Boot_WANT_DESTROYED
+	}
+	switch w := lifecycle.WantOf(r, i, b); {
+	case w == lifecycle.Destroy:
+		return agentpb.Boot_WANT_DESTROYED
+	case w == lifecycle.End, b.Phase >= model.PhaseEnded:
+		return agentpb.Boot_WANT_ENDED
+	}
+	return agentpb.Boot_WANT_RUNNING
+}
+
+func (a *assigner) boot(b *model.Boot, i *model.Instance) {
+	key := "boot/" + i.ID
+	if other := a.items[key]; other != nil && other.GetBoot().Epoch > b.Epoch {
+		return // the agent ends what is left of older epochs before it starts this one
+	}
+	out := &agentpb.Boot{
+		InstanceId: i.ID, Epoch: b.Epoch, Want: want(a.r, b, i), RebootCount: i.RebootCount,
+		Vcpus: int32(b.GuestVCPUs()), MemoryMib: int64(b.MemoryMiB), MaxInterfaces: int32(b.Network.Interfaces),
+		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
+		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
+		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
+		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
+		Recoverable: lifecycle.Recoverable(a.r, i, b), LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
+		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
+	}
+	if slices.Contains(i.Firmware, model.FirmwareVariables) {
+		if image := store.Images.Get(a.r, i.ImageID); image != nil {
+			out.UefiData = image.UefiData
+		}
+	}
+	a.move(b, i, out)
+	out.Disks = a.disks(b, i)
+	for _, n := range a.interfaces(i) {
+		out.Interfaces = append(out.Interfaces, toInterface(n))
+	}
+	a.put(key, &agentpb.Item{Value: &agentpb.Item_Boot{Boot: out}})
+}
+
+// disks are the volumes that a guest has besides its root. While it moves to another host it gets
+// none and loses none.
+func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk) {
+	volumes := lifecycle.DataVolumes(a.r, i)
+	if len(volumes) == 0 {
+		return nil
+	}
+	moves := lifecycle.IncomingMigration(a.r, i.ID) != nil
+	for _, v := range volumes {
+		if moves && v.Arriving || v.Host != b.Host && !b.Incoming() {
+			continue
+		}
+		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment}
+		if !moves {
+			d.Detach = detaches[v.Leaving]
+		}
+		out = append(out, d)
+	}
+	return out
+}
+
+func (a *assigner) interfaces(i *model.Instance) []*model.Interface {
+	var out []*model.Interface
+	for _, id := range i.Interfaces {
+		if n := store.Interfaces.Get(a.r, id); n != nil {
+			out = append(out, n)
+		}
+	}
+	slices.SortFunc(out, func(x, y *model.Interface) int { return cmp.Compare(x.DeviceIndex, y.DeviceIndex) })
+	return out
+}
+
+func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata {
+	m := &agentpb.Metadata{
+		Account: i.Account, Region: i.Region, Zone: i.Zone, ZoneId: model.ZoneID(i.Zone), Partition: "aws", Domain: "amazonaws.com",
+		AmiId: i.ImageID, LaunchIndex: int32(i.LaunchIndex), InstanceType: i.Type, ReservationId: i.ReservationID,
+		KeyName: i.KeyName, PublicKey: i.PublicKey, UserData: i.UserData, Tags: i.Tags, RootDevice: i.RootDevice, Arch: i.Arch,
+		HttpTokens: i.Metadata.HTTPTokens, HopLimit: int32(i.Metadata.HopLimit), HttpEndpoint: i.Metadata.HTTPEndpoint, InstanceTags: i.Metadata.InstanceTags,
+		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(i),
+	}
+	if p := i.Profile; p.ID != "" {
+		m.Profile = &agentpb.InstanceProfile{Arn: p.ARN, Id: p.Profile, SinceUnix: p.Since.Unix()}
+	}
+	for n, e := range a.interfaces(i) {
+		meta := a.interfaceMeta(e)
+		m.Interfaces = append(m.Interfaces, meta)
+		if n == 0 {
+			m.Hostname, m.PublicHostname = a.hostname(i, e), meta.PublicHostname
+			m.SecurityGroups = meta.GroupNames
+		}
+	}
+	return m
+}
+
+func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
+	meta := &agentpb.InterfaceMeta{
+		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,
+		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account,
+	}
+	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
+		meta.SubnetCidr = s.CIDR.String()
+	}
+	if v := store.VPCs.Get(a.r, e.VPC); v != nil {
+		for _, c := range v.CIDRs() {
+			meta.VpcCidrs = append(meta.VpcCidrs, c.String())
+		}
+		meta.PublicHostname = publicNames(v, e)[0]
+	}
+	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
+	for _, s := range e.Secondary {
+		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
+	}
+	for _, id := range e.Groups {
+		if g := store.SecurityGroups.Get(a.r, id); g != nil {
+			meta.GroupNames = append(meta.GroupNames, g.Name)
+		}
+	}
+	return meta
+}
+
+func (a *assigner) vpc(id string) *agentpb.Item {
+	v := store.VPCs.Get(a.r, id)
+	if v == nil {
+		return nil
+	}
+	out := &agentpb.VPC{Id: v.ID, DnsSupport: v.DNSSupport, Domain: model.PrivateDomain(v.Region), Peerings: a.peerings(id)}
+	for _, c := range v.CIDRs() {
+		out.Cidrs = append(out.Cidrs, c.String())
+	}
+	acls, aclOf := a.acls(id)
+	out.Acls = acls
+	gateways := map[string]bool{}
+	for g := range store.InternetGateways.By(a.r, "vpc", id) {
+		gateways[g.ID], out.InternetGateway = true, true
+	}
+	for s := range store.Subnets.By(a.r, "vpc", id) {
+		routes := a.routes(s, gateways)
+		out.Subnets = append(out.Subnets, &agentpb.Subnet{
+			Id: s.ID, Cidr: s.CIDR.String(), Zone: s.Zone, Vni: int32(s.VNI), Routes: routes, Acl: aclOf(s.ID),
+			PublicRoute: slices.ContainsFunc(routes, func(r *agentpb.Route) bool { return r.Target == internet }),
+		})
+	}
+	out.Dhcp, out.PublicDomain = a.dhcpOptions(v), model.PublicDomain(v.Region)
+	return &agentpb.Item{Key: "vpc/" + id, Value: &agentpb.Item_Vpc{Vpc: out}}
+}
+
+// nic says what others than its host know of an interface, and whether it is in the VPC.
+func (a *assigner) nic(vpc, id string) (out facts, there bool) {
+	n := store.Interfaces.Get(a.r, id)
+	if n == nil {
+		return a.strayNIC(vpc, id)
+	}
+	if n.VPC != vpc {
+		_, there = a.strayNIC(vpc, id) // which counts when the row is gone
+		return out, there
+	}
+	out.names, out.groups = a.names(n), n.Groups
+	for _, ip := range n.PrivateIPs() {
+		out.addresses = append(out.addresses, ip.String())
+	}
+	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
+		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
+		for _, s := range n.Secondary {
+			r.Secondary = append(r.Secondary, s.IP.String())
+		}
+		out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.ID, Value: &agentpb.Item_Remote{Remote: r}}}
+	}
+	return out, true
+}
+
+// whereIs returns the host that the interface's instance runs on, or that does its NAT
+// gateway's work, or nil.
+func (a *assigner) whereIs(n *model.Interface) *model.Host {
+	if n.Instance == "" {
+		if g := lifecycle.BoxOf(a.r, n.ID); g != nil {
+			return store.Hosts.Get(a.r, g.Host)
+		}
+		return nil
+	}
+	i := store.Instances.Get(a.r, n.Instance)
+	if i == nil {
+		return nil
+	}
+	for b := range store.Boots.By(a.r, "instance", i.ID) {
+		if b.Epoch == i.Epoch && b.Phase < model.PhaseReleased {
+			return store.Hosts.Get(a.r, b.Host)
+		}
+	}
+	return nil
+}
+
+// group makes a group without its members. Hosts whose interfaces are in it have its rules, and
+// the members of groups that those name.
+func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in []string) {
+	g := store.SecurityGroups.Get(a.r, id)
+	if g == nil {
+		return nil, nil, nil
+	}
+	out, named := &agentpb.Group{Id: id, VpcId: g.VPC}, map[string]bool{}
+	if rules {
+		for rule := range store.SecurityRules.By(a.r, "group", id) {
+			out.Rules = append(out.Rules, toRule(rule))
+			if rule.Source != "" {
+				named["members "+rule.Source] = true
+			}
+			if rule.PrefixList != "" {
+				named["list "+rule.PrefixList] = true
+			}
+		}
+	}
+	return &agentpb.Item{Key: "group/" + id, Value: &agentpb.Item_Group{Group: out}}, slices.Sorted(maps.Keys(named)), []string{g.VPC}
+}
+
+func toRule(r *model.SecurityRule) *agentpb.Rule {
+	out := &agentpb.Rule{Id: r.ID, Egress: r.Egress, Protocol: protocolNumber(r.Protocol), FromPort: int32(r.FromPort), ToPort: int32(r.ToPort), Group: r.Source, PrefixList: r.PrefixList}
+	if r.CIDR.IsValid() {
+		out.Cidr = r.CIDR.String()
+	}
+	return out
+}
+
+func protocolNumber(name string) int32 {
+	switch name {
+	case "-1", "all":
+		return -1
+	case "icmp":
+		return 1
+	case "tcp":
+		return 6
+	case "udp":
+		return 17
+	}
+	n, err := strconv.Atoi(name)
+	if err != nil {
+		return 255 // reserved: a rule we cannot read must not allow anything else
+	}
+	return int32(n)
+}
+
+func text(a netip.Addr) string {
+	if !a.IsValid() {
+		return ""
+	}
+	return a.String()
+}

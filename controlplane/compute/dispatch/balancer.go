@@ -1,0 +1,122 @@
+package dispatch
+
+import (
+	"cmp"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// balancer describes a node's load balancer; nil for a row that is no node at work.
+func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balancer {
+	b := store.LoadBalancers.Get(a.r, node.Balancer)
+	if b == nil || !works(node) {
+		return nil
+	}
+	out := &agentpb.Balancer{Arn: b.ID, Attributes: b.Attributes, Peers: map[string]string{}}
+	for l := range store.Listeners.By(a.r, "balancer", b.ID) {
+		out.Listeners = append(out.Listeners, a.listener(l))
+	}
+	for _, g := range balancing.GroupsOf(a.r, b.ID) {
+		out.Groups = append(out.Groups, a.targetGroup(b, g, zone))
+	}
+	for _, n := range lifecycle.Nodes(a.r, b.ID) {
+		if h := store.Hosts.Get(a.r, n.Host); h != nil && h.ID != a.host && h.Underlay.IsValid() {
+			out.Peers[h.ID] = netip.AddrPortFrom(h.Underlay, uint16(cmp.Or(h.TunnelPort, vxlanPort))).String()
+		}
+	}
+	return out
+}
+
+const vxlanPort = 4789
+
+func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
+	out := &agentpb.Balancer_Listener{Protocol: l.Protocol, Port: int32(l.Port), AlpnPolicy: l.ALPN, Mutual: l.Mutual.Mode, AnyAge: l.Mutual.AnyAge, Attributes: l.Attributes}
+	if s := store.TrustStores.Get(a.r, l.Mutual.TrustStore); s != nil {
+		out.ClientAuthorities = []byte(strings.Join(s.Certificates, ""))
+	}
+	if p := balancing.TLSPolicies[l.Policy]; p != nil {
+		out.TlsVersions, out.Ciphers = p.Protocols, p.Ciphers
+	}
+	for _, id := range l.Certificates {
+		if c := store.Certificates.Get(a.r, id); c != nil && !store.Closed(c.Key) {
+			out.Certificates = append(out.Certificates, []byte(c.Leaf+c.Chain+c.Key))
+		}
+	}
+	for _, rule := range slices.SortedFunc(store.ListenerRules.By(a.r, "listener", l.ID), func(x, y *model.ListenerRule) int { return x.Priority - y.Priority }) {
+		out.Routes = append(out.Routes, toRoute(rule.Conditions, rule.Actions))
+	}
+	out.Routes = append(out.Routes, toRoute(nil, l.Actions))
+	return out
+}
+
+func toRoute(conditions []model.RuleCondition, actions []model.ListenerAction) *agentpb.Balancer_Route {
+	out := new(agentpb.Balancer_Route)
+	for _, c := range conditions {
+		x := &agentpb.Balancer_Condition{Field: c.Field, Header: c.Header, Values: slices.Clone(c.Values)}
+		for _, q := range c.Query {
+			x.Values = append(x.Values, cmp.Or(q.Key, "*")+"="+q.Value)
+		}
+		out.Conditions = append(out.Conditions, x)
+	}
+	for _, a := range actions {
+		for _, g := range a.Groups {
+			out.Forward = append(out.Forward, &agentpb.Balancer_Share{Group: g.Group, Weight: int32(g.Weight)})
+		}
+		out.StickySeconds, out.Status, out.ContentType, out.Body = int32(a.Sticky), int32(a.Fixed.Status), a.Fixed.Type, []byte(a.Fixed.Body)
+		if r := a.Redirect; r.Status != 0 {
+			out.Status, out.Location = int32(r.Status), strings.TrimSuffix(strings.ToLower(r.Protocol)+"://"+r.Host+":"+r.Port+r.Path+"?"+r.Query, "?")
+		}
+	}
+	return out
+}
+
+func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
+	out := &agentpb.Balancer_TargetGroup{Arn: g.ID, Protocol: g.Protocol, Version: g.Version, Attributes: g.Attributes}
+	if c := g.Check; !c.Off {
+		port, _ := strconv.Atoi(c.Port) // traffic-port is zero
+		out.Check = &agentpb.Balancer_Check{
+			Protocol: c.Protocol, Port: int32(port), Path: c.Path, Matcher: c.Matcher,
+			IntervalMs: int64(c.Interval) * 1000, TimeoutMs: int64(c.Timeout) * 1000, Healthy: int32(c.Healthy), Unhealthy: int32(c.Unhealthy),
+		}
+	}
+	const crossZone = "load_balancing.cross_zone.enabled"
+	everywhere := cmp.Or(g.Attributes[crossZone], b.Attributes[crossZone], strconv.FormatBool(b.Type == model.BalancerApplication)) == "true"
+	for t := range store.Targets.By(a.r, "group", g.ID) {
+		if address, in := balancing.AddressOf(a.r, g, t); address != "" {
+			out.Targets = append(out.Targets, &agentpb.Balancer_Target{
+				Id: balancing.Registration(t), Address: address + ":" + strconv.Itoa(t.Port), Draining: !t.Drains.IsZero(),
+				Healthy: balancing.Of(a.r, t).State == balancing.Healthy, Far: !everywhere && in != "" && in != zone,
+			})
+		}
+	}
+	return out
+}
+
+func nodeReport(n *agentpb.NodeStatus) balancing.NodeReport {
+	out := balancing.NodeReport{ID: n.Id, Failure: n.Failure, Silent: n.Silent, Targets: map[string]model.TargetSeen{}}
+	for id, h := range n.Targets {
+		out.Targets[id] = model.TargetSeen{State: h.GetState(), Reason: h.GetReason(), Text: h.GetText()}
+	}
+	return out
+}
+
+// balancerMetrics returns the namespace and dimensions of a load balancer's traffic, or of a target group's part of it.
+func balancerMetrics(balancer, group string) []model.Metric {
+	namespace, b, g := "AWS/ApplicationELB", balancing.Dimension(balancer), balancing.Dimension(group)
+	if strings.HasPrefix(b, "net/") {
+		namespace = "AWS/NetworkELB"
+	}
+	if group == "" {
+		return []model.Metric{metric.Named(namespace, "", "LoadBalancer", b)}
+	}
+	return []model.Metric{metric.Named(namespace, "", "LoadBalancer", b, "TargetGroup", g), metric.Named(namespace, "", "TargetGroup", g)}
+}

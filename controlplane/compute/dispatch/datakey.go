@@ -1,0 +1,114 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Keys of encrypted volumes and snapshots are in no assignment: hosts write those down. A host asks for one when it needs it.
+
+// plainKey is what an assignment has of a snapshot's key: that of an encrypted one is asked for.
+func plainKey(s *model.Snapshot) []byte {
+	if s.KMSKey != "" {
+		return nil
+	}
+	return s.Key
+}
+
+// Key implements agentpb.ControlServer. A host gets the keys of what it has something to do with, by the state and not
+// by its word, for as long as the KMS key can be used.
+func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.DataKey, error) {
+	if err := s.prove(ctx, in.HostId); err != nil {
+		return nil, err
+	}
+	if s.Keys == nil {
+		return nil, status.Error(codes.Unimplemented, "there are no keys here")
+	}
+	if s.Confirm != nil {
+		if err := s.Confirm(ctx); err != nil { // one that leads no more may not know that a key was disabled
+			return nil, status.Error(codes.Unavailable, err.Error())
+		}
+	}
+	key, err := dataKey(s.DB.Stale(), s.Keys, in.HostId, in.Id)
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		return nil, status.Error(codes.FailedPrecondition, e.Message)
+	} else if errors.Is(err, seal.ErrNoKey) {
+		return nil, status.Error(codes.Unavailable, err.Error())
+	} else if errors.Is(err, envelope.ErrKeyGone) {
+		return nil, status.Error(codes.NotFound, err.Error())
+	} else if err != nil {
+		return nil, err
+	}
+	return &agentpb.DataKey{Key: key}, nil
+}
+
+var errNoKeyForYou = status.Error(codes.PermissionDenied, "this host has nothing to do with that")
+
+func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) {
+	if removed(r, host) {
+		return nil, errNoKeyForYou
+	}
+	if ids.Valid(ids.Volume, id) {
+		v := store.Volumes.Get(r, id)
+		if v == nil || v.KMSKey == "" || !slices.Contains(v.Hosts(), host) && !comes(r, v, host) {
+			return nil, errNoKeyForYou
+		}
+		key, err := envelope.DataKey(r, keys, v.DataKey)
+		if err != nil {
+			return nil, err
+		}
+		phrase, err := envelope.Passphrase(key, v.ID)
+		return []byte(phrase), err
+	}
+	s := store.Snapshots.Get(r, id)
+	if s == nil || !uses(r, s, host) {
+		return nil, errNoKeyForYou
+	}
+	switch {
+	case s.KMSKey == "":
+		return s.Key, nil
+	case s.State == model.SnapshotDeleted:
+		return envelope.DataKeyToRemove(r, keys, s.Key)
+	}
+	return envelope.DataKey(r, keys, s.Key)
+}
+
+// comes reports whether a volume's guest moves to a host.
+func comes(r store.View, v *model.Volume, host string) bool {
+	for b := range store.Boots.By(r, "instance", v.Instance) {
+		if b.Host == host && b.Phase < model.PhaseReleased {
+			return true
+		}
+	}
+	return false
+}
+
+// uses reports whether a host makes a snapshot, copies it, removes it or others of its line, or has a volume that begins as it.
+func uses(r store.View, s *model.Snapshot, host string) bool {
+	if s.Busy() && s.Host == host {
+		return true
+	}
+	for x := range store.Snapshots.By(r, "busy", host) {
+		if x.Source == s.ID || x.Line == s.Line {
+			return true
+		}
+	}
+	for v := range store.Volumes.By(r, "host", host) {
+		if v.SnapshotID == s.ID {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,35 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// flowLogs needs the flow logs that an instance's interfaces are in, by themselves, their
+// subnets or their VPCs.
+func (a *assigner) flowLogs(i *model.Instance) {
+	for _, n := range a.interfaces(i) {
+		for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
+			for f := range store.FlowLogs.By(a.r, "resource", resource) {
+				a.needs["flowlog "+f.ID] = true
+			}
+		}
+	}
+}
+
+func (a *assigner) flowLog(id string) *agentpb.Item {
+	f := store.FlowLogs.Get(a.r, id)
+	if f == nil {
+		return nil
+	}
+	return &agentpb.Item{Key: "flowlog/" + f.ID, Value: &agentpb.Item_FlowLog{FlowLog: &agentpb.FlowLog{
+		Id: f.ID, Resource: f.Resource, Folder: f.Destination, Traffic: f.Traffic, Format: f.Format, IntervalS: int32(f.Interval),
+		Header:  f.DestinationType == "s3", // as files in buckets have it; log groups have lines alone
+		ToGroup: a.hasLogGroup(f.Owned, f.LogGroup),
+	}}}
+}
+
+func (a *assigner) hasLogGroup(owner model.Owned, name string) bool {
+	return store.LogGroups.Has(a.r, "name", store.Key(owner.Account, owner.Region, name))
+}

@@ -1,0 +1,33 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+var nesting = map[string]agentpb.Hardware_Nested{
+	model.NestedEnabled:  agentpb.Hardware_ENABLED,
+	model.NestedDisabled: agentpb.Hardware_DISABLED,
+}
+
+func toHardware(h model.Hardware) *agentpb.Hardware {
+	if h == (model.Hardware{}) {
+		return nil
+	}
+	return &agentpb.Hardware{
+		Cores: int32(h.Cores), Threads: int32(h.Threads), Nested: nesting[h.Nested],
+		NetQueues: int32(h.NetQueues), IoThreads: int32(h.IOThreads),
+	}
+}
+
+func fromHardware(h *agentpb.Hardware) model.Hardware {
+	out := model.Hardware{
+		Cores: int(h.GetCores()), Threads: int(h.GetThreads()), NetQueues: int(h.GetNetQueues()), IOThreads: int(h.GetIoThreads()),
+	}
+	for name, value := range nesting {
+		if value == h.GetNested() {
+			out.Nested = name
+		}
+	}
+	return out
+}

@@ -1,0 +1,111 @@
+package dispatch
+
+import (
+	"context"
+	"math"
+	"strings"
+	"time"
+	"unicode"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Measure implements agentpb.ControlServer.
+func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentpb.MeasureReply, error) {
+	if err := s.prove(ctx, in.GetHostId()); err != nil {
+		return nil, err
+	}
+	if s.Metrics == nil {
+		return nil, status.Error(codes.Unimplemented, "this server keeps no metrics")
+	}
+	var out []metric.Series
+	v := s.DB.Stale()
+	for _, m := range in.Measurements {
+		at := time.UnixMilli(m.AtUnixMilli)
+		if age := time.Since(at); age > metric.MaxAge || age < -metric.MaxAhead {
+			continue
+		}
+		if len(m.Lines) > 0 {
+			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // they are not sent again: those before them would come twice
+				s.Log.Warn("lines for a log group are lost", "host_id", in.HostId, "of", m.Of, "err", err)
+			}
+			continue
+		}
+		owner, metrics := measured(v, in.HostId, m)
+		for name, value := range m.Values {
+			if math.IsNaN(value) || math.IsInf(value, 0) || strings.ContainsFunc(name, unicode.IsControl) {
+				continue
+			}
+			for _, of := range metrics {
+				of.Name = name
+				out = append(out, metric.Series{Owner: owner, Metric: of, Unit: unitOf(name), Source: m.Of, Samples: []metric.Sample{metric.One(at, value)}})
+			}
+		}
+	}
+	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
+}
+
+// keepLines writes what a host has of a guest's console or flows, if the state has that guest on that host.
+func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
+	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
+	if m.FlowLog != "" {
+		f, n := store.FlowLogs.Get(v, m.FlowLog), store.Interfaces.Get(v, m.Of)
+		if f == nil || n == nil || f.Owned != n.Owned {
+			return nil
+		}
+		i, group, stream = store.Instances.Get(v, n.Instance), f.LogGroup, n.ID+"-"+strings.ToLower(f.Traffic)
+	}
+	if i == nil || s.Lines == nil {
+		return nil
+	}
+	if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
+		return nil
+	}
+	lines := make([]model.LogEvent, len(m.Lines))
+	for n, text := range m.Lines {
+		lines[n] = model.LogEvent{At: m.AtUnixMilli, Message: text}
+	}
+	return s.Lines(ctx, s.DB, i.Owned, group, stream, lines)
+}
+
+// measured returns the namespaces and dimensions that a measurement counts for: none if the state does not have the thing on that host.
+func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
+	if i := store.Instances.Get(v, m.Of); i != nil {
+		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
+			return owner, nil
+		}
+		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
+		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
+			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup { // a guest that boots is busy
+				metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", g.Name))
+			}
+		}
+		return i.Owned, metrics
+	}
+	if volume := store.Volumes.Get(v, m.Of); volume != nil && volume.Host == host {
+		return volume.Owned, []model.Metric{metric.Named("AWS/EBS", "", "VolumeId", volume.ID)}
+	}
+	if n := store.BalancerNodes.Get(v, m.Of); n != nil && n.Host == host {
+		return n.Owned, balancerMetrics(n.Balancer, m.TargetGroup)
+	}
+	return owner, nil
+}
+
+func unitOf(name string) string {
+	switch {
+	case name == "TargetResponseTime":
+		return "Seconds"
+	case strings.HasSuffix(name, "Utilization"), name == "CPUSteal":
+		return "Percent"
+	case strings.HasSuffix(name, "Bytes"), name == "NetworkIn", name == "NetworkOut":
+		return "Bytes"
+	}
+	return "Count"
+}

@@ -1,0 +1,50 @@
+package dispatch
+
+import (
+	"net"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// addresses reads those that a host says it has, and drops what is none.
+func addresses(all []string) []netip.Addr {
+	var out []netip.Addr
+	for _, s := range all {
+		if a, err := netip.ParseAddr(s); err == nil {
+			out = append(out, a)
+		}
+	}
+	return out
+}
+
+// members are the addresses of all hosts and servers, nil for a host alone.
+func (a *assigner) members() *agentpb.Item {
+	known := map[netip.Addr]bool{}
+	n := 0
+	for h := range store.Hosts.List(a.r) {
+		n++
+		known[h.Underlay] = true
+		for _, ip := range h.Addresses {
+			known[ip] = true
+		}
+	}
+	for s := range store.Servers.List(a.r) {
+		n++
+		host, _, _ := net.SplitHostPort(s.Address)
+		ip, _ := netip.ParseAddr(host) // a name is resolved by nobody here
+		known[ip] = true
+	}
+	delete(known, netip.Addr{})
+	if n < 2 || len(known) == 0 {
+		return nil
+	}
+	out := &agentpb.Members{}
+	for ip := range known {
+		out.Addresses = append(out.Addresses, ip.String())
+	}
+	slices.Sort(out.Addresses)
+	return &agentpb.Item{Key: "members/all", Value: &agentpb.Item_Members{Members: out}}
+}

@@ -1,0 +1,120 @@
+package dispatch
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// names are those of an interface in its VPC's resolver, one for each private address.
+func (a *assigner) names(n *model.Interface) []*agentpb.Name {
+	var out []*agentpb.Name
+	for _, ip := range n.PrivateIPs() {
+		out = append(out, &agentpb.Name{Host: model.PrivateHostname(ip), Ip: ip.String()})
+	}
+	if n.DeviceIndex == 0 && a.byResource(n) {
+		out[0].Resource = n.Instance
+	}
+	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
+		for i, public := range publicNames(v, n) {
+			out[i].PublicName = public
+		}
+	}
+	if n.Kind != "" {
+		if node := lifecycle.BoxOf(a.r, n.ID); node != nil && node.Balancer != "" && node.State == model.NATAvailable {
+			if b := store.LoadBalancers.Get(a.r, node.Balancer); b != nil {
+				out = append(out, &agentpb.Name{Ip: n.PrivateIP.String(), PublicName: b.DNSName()})
+			}
+		}
+	}
+	return out
+}
+
+// namesFrom are the VPCs whose names a VPC's resolver knows: its own, and the peered ones that let
+// their public names lead to private addresses from here.
+func (a *assigner) namesFrom(vpc string) []string {
+	out := []string{vpc}
+	for p := range store.Peerings.By(a.r, "vpc", vpc) {
+		if other := p.Other(vpc); p.State == model.PeeringActive && other != nil && other.RemoteDNS && !slices.Contains(out, other.VPC) {
+			out = append(out, other.VPC)
+		}
+	}
+	return out
+}
+
+// byResource reports whether a primary interface's instance is to be found by its own id.
+func (a *assigner) byResource(n *model.Interface) bool {
+	i := store.Instances.Get(a.r, n.Instance)
+	switch {
+	case i == nil:
+		return false
+	case i.Hostname == "":
+		s := store.Subnets.Get(a.r, n.Subnet)
+		return s != nil && s.ARecord
+	}
+	return i.ARecord
+}
+
+// publicNames are the public names of an interface's private addresses, in their order;
+// empty where there is none, and all of them in a VPC without enableDnsHostnames.
+func publicNames(v *model.VPC, n *model.Interface) []string {
+	out := make([]string, 1+len(n.Secondary))
+	if !v.DNSHostnames {
+		return out
+	}
+	if n.PublicIP.IsValid() {
+		out[0] = model.PublicHostname(n.PublicIP, n.Region)
+	}
+	for i, s := range n.Secondary {
+		if s.Public.IsValid() {
+			out[1+i] = model.PublicHostname(s.Public, n.Region)
+		}
+	}
+	return out
+}
+
+// provided is EC2's word for the VPC's own resolver.
+const provided = "AmazonProvidedDNS"
+
+// dhcpOptions are what the VPC's DHCP hands out besides addresses. A VPC whose row is gone
+// has what a new one has.
+func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
+	if v.DHCPOptions == "default" { // EC2's word for no options at all
+		return &agentpb.DHCPOptions{}
+	}
+	row := store.DHCPOptions.Get(a.r, v.DHCPOptions)
+	if row == nil {
+		return &agentpb.DHCPOptions{DomainName: model.PrivateDomain(v.Region), DomainNameServers: []string{provided}}
+	}
+	// Several domains are one value with spaces between them, or several values.
+	out := &agentpb.DHCPOptions{
+		DomainName:         strings.Join(row.Values["domain-name"], " "),
+		DomainNameServers:  slices.Clone(row.Values["domain-name-servers"]),
+		NtpServers:         slices.Clone(row.Values["ntp-servers"]),
+		NetbiosNameServers: slices.Clone(row.Values["netbios-name-servers"]),
+	}
+	if t := row.Values["netbios-node-type"]; len(t) > 0 {
+		n, err := strconv.Atoi(t[0])
+		if err == nil {
+			out.NetbiosNodeType = int32(n)
+		}
+	}
+	return out
+}
+
+// hostname is an instance's private DNS name in full. A VPC with a domain of its own has its
+// instances in that, as EC2 shows it to them.
+func (a *assigner) hostname(i *model.Instance, primary *model.Interface) string {
+	domain := model.PrivateDomain(i.Region)
+	if v := store.VPCs.Get(a.r, primary.VPC); v != nil {
+		own, _, _ := strings.Cut(a.dhcpOptions(v).DomainName, " ")
+		domain = cmp.Or(own, domain)
+	}
+	return cmp.Or(i.HostPrivateDNS, model.PrivateHostname(primary.PrivateIP)) + "." + domain
+}

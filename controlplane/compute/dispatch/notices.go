@@ -1,0 +1,40 @@
+package dispatch
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// notices are what a guest's metadata says of its future, by path.
+func (a *assigner) notices(i *model.Instance) map[string]string {
+	var member *model.ScalingInstance
+	if i.Tags["aws:autoscaling:groupName"] != "" {
+		member = store.ScalingInstances.Get(a.r, i.ID)
+	}
+	if member == nil && i.Spot.Request == "" {
+		return nil
+	}
+	out := map[string]string{}
+	if member != nil {
+		g := new(model.ScalingGroup)
+		if member.State.Warmed() { // others need not be looked at whenever the group changes
+			g = store.ScalingGroups.Get(a.r, member.Group)
+		}
+		out["autoscaling/target-lifecycle-state"] = member.Heading(g)
+	}
+	if i.Spot.Request != "" {
+		out["instance-life-cycle"] = "spot"
+	}
+	if !i.Spot.AtRisk.IsZero() {
+		out["events/recommendations/rebalance"] = fmt.Sprintf(`{"noticeTime":%q}`, i.Spot.AtRisk.UTC().Format(time.RFC3339))
+	}
+	if at := i.Spot.Ends.UTC().Format(time.RFC3339); !i.Spot.Ends.IsZero() {
+		if out["spot/instance-action"] = fmt.Sprintf(`{"action":%q,"time":%q}`, i.Spot.Action, at); i.Spot.Action == "terminate" {
+			out["spot/termination-time"] = at
+		}
+	}
+	return out
+}

@@ -1,0 +1,110 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// statusesAtOnce bounds how long one host's report keeps the leader from other updates.
+const statusesAtOnce = 32
+
+// report writes what a host says. Statuses share an update, so that a host with many guests does not wait for the disk
+// once for each. If one of them is refused, each gets an update of its own: it must not hold up the others.
+func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
+	meta := store.Meta{Action: "Report", Actor: ses.host}
+	for some := range slices.Chunk(s.writesOf(ses, r), statusesAtOnce) {
+		together := func(tx *store.Tx) error {
+			for _, write := range some {
+				if err := write(tx); err != nil {
+					return err
+				}
+			}
+			return nil
+		}
+		if len(some) > 1 && s.DB.Update(ctx, meta, together) == nil {
+			continue
+		}
+		for _, write := range some {
+			switch err := s.DB.Update(ctx, meta, write); {
+			case errors.Is(err, lifecycle.ErrUnknownBoot): // it is among the report's kept guests, or its end was heard before
+			case errors.Is(err, lifecycle.ErrOldEpoch), errors.Is(err, lifecycle.ErrWrongHost):
+				s.Log.Warn("refused a report of an old boot, or of what is another host's", "host_id", ses.host, "err", err)
+			case err != nil && !errors.Is(err, lifecycle.ErrStale):
+				return err
+			}
+		}
+	}
+	return s.strays(ctx, ses, r.Kept)
+}
+
+// writesOf returns a write for each status of a report. Statuses are absolute, so a write may be done twice.
+func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx) error) {
+	host := ses.host
+	for _, b := range r.Boots {
+		st := fromStatus(b)
+		if at, ok := ses.committed(st); ok {
+			st.Steps = append(st.Steps, model.BootEvent{Name: "committed", At: at.UTC()})
+		}
+		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportBoot(tx, host, st) })
+	}
+	for _, v := range r.Volumes {
+		out = append(out, func(tx *store.Tx) error {
+			return lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{
+				ID: v.Id, State: volumeStates[v.State], Message: v.Message, SizeGiB: int(v.SizeGib), Arrived: v.Arrived, Impaired: v.Impaired, Loading: v.Loading, Loaded: int(v.Loaded),
+			})
+		})
+	}
+	for _, n := range r.Nats {
+		out = append(out, func(tx *store.Tx) error {
+			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)
+		})
+	}
+	for _, n := range r.Nodes {
+		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) })
+	}
+	for _, t := range r.Templates {
+		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) })
+	}
+	for _, x := range r.Snapshots {
+		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportSnapshot(tx, host, fromSnapshotStatus(x)) })
+	}
+	if h := r.Host; h != nil {
+		out = append(out, func(tx *store.Tx) error {
+			if !s.current(ses) {
+				return nil // what the newer session has said counts, and nothing in this tells that it is older
+			}
+			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
+				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
+				Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
+			})
+		})
+	}
+	return out
+}
+
+var volumeStates = map[agentpb.VolumeStatus_State]string{
+	agentpb.VolumeStatus_CREATED: "created", agentpb.VolumeStatus_DELETED: "deleted", agentpb.VolumeStatus_FAILED: "failed",
+}
+
+func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
+	out := lifecycle.BootReport{
+		Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(b.Phase), Cause: model.EndCause(b.Cause), Guarded: b.Guarded, Impaired: b.Impaired,
+		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
+		Reason: model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
+	}
+	for _, t := range b.Attachments {
+		out.Attachments = append(out.Attachments, lifecycle.AttachmentReport{ID: t.Id, Gone: t.State == agentpb.AttachmentStatus_DETACHED})
+	}
+	for _, st := range b.Steps {
+		out.Steps = append(out.Steps, model.BootEvent{Name: st.Name, At: time.Unix(0, st.AtUnixNano).UTC(), Detail: st.Detail})
+	}
+	return out
+}

@@ -1,0 +1,60 @@
+package dispatch
+
+import (
+	"context"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Credentials implements agentpb.ControlServer. A host gets those of the guests that are to run on it,
+// by the state and not by its word, and of no others.
+func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest) (*agentpb.RoleCredentials, error) {
+	if err := s.prove(ctx, in.HostId); err != nil {
+		return nil, err
+	}
+	if s.Role == nil {
+		return nil, status.Error(codes.Unimplemented, "there are no roles here")
+	}
+	var out *agentpb.RoleCredentials
+	err := s.DB.Update(ctx, store.Meta{Action: "GuestCredentials", Actor: in.HostId}, func(tx *store.Tx) (err error) {
+		i := store.Instances.Get(tx, in.InstanceId)
+		if i == nil || removed(tx, in.HostId) || !runsOn(lifecycle.Boot(tx, i), in.HostId) || i.Profile.ID == "" {
+			return errNotYours
+		}
+		out, err = s.Role(tx, i)
+		return err
+	})
+	return out, err
+}
+
+// ConnectKeys implements agentpb.ControlServer. A host gets those of guests that are to run on it, as with Credentials.
+func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest) (*agentpb.ConnectKeysReply, error) {
+	if err := s.prove(ctx, in.HostId); err != nil {
+		return nil, err
+	}
+	if s.SentKeys == nil {
+		return nil, status.Error(codes.Unimplemented, "guests get no keys here")
+	}
+	v, err := s.DB.Read(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i := store.Instances.Get(v, in.InstanceId)
+	if i == nil || !runsOn(lifecycle.Boot(v, i), in.HostId) {
+		return nil, errNoGuest
+	}
+	return s.SentKeys(v, i)
+}
+
+var errNotYours = status.Error(codes.PermissionDenied, "no guest with a role runs there as this instance")
+
+// runsOn reports whether a host has a boot whose guest may run.
+func runsOn(b *model.Boot, host string) bool {
+	return b != nil && b.Host == host && b.Phase != model.PhaseReleased
+}

@@ -1,0 +1,86 @@
+package dispatch
+
+import (
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// snapshot puts one that the host is to make.
+func (a *assigner) snapshot(id string) (there bool) {
+	s := store.Snapshots.Get(a.r, id)
+	if s == nil || s.Host != a.host || s.State != model.SnapshotPending || s.Open() {
+		return false
+	}
+	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
+	if s.Copied {
+		out.VolumeId = ""
+	}
+	if s.Import.Is() {
+		out.VolumeId, out.Import = "", &agentpb.Import{
+			Url: s.Import.URL, Reach: s.Import.Reach, Place: s.Import.Place, Object: s.Import.Object, Digest: s.Import.Digest, Format: s.Import.Format, Bootable: s.Import.Bootable,
+		}
+	}
+	if u := s.Upload; u.Sent {
+		out.VolumeId, out.Upload = "", &agentpb.Upload{SizeGib: int64(s.SizeGiB), Blocks: u.Blocks, Checksum: u.Checksum}
+	}
+	a.put("snapshot/"+id, &agentpb.Item{Value: &agentpb.Item_Snapshot{Snapshot: out}})
+	return true
+}
+
+// export puts an image that the host is to write into a bucket.
+func (a *assigner) export(id string) (there bool) {
+	t := store.ImageTasks.Get(a.r, id)
+	if t == nil || !t.Exports() || t.Host != a.host {
+		return false
+	}
+	out := &agentpb.Export{Id: id, Snapshot: t.SnapshotID, Digest: t.Digest, Format: strings.ToLower(t.Format), Place: t.Place, Object: t.Object}
+	if s := store.Snapshots.Get(a.r, t.SnapshotID); s != nil {
+		out.Key = plainKey(s)
+	}
+	a.put("export/"+id, &agentpb.Item{Value: &agentpb.Item_Export{Export: out}})
+	return true
+}
+
+// line puts what the host is to remove of a line of snapshots. A deleted one that another which is
+// being made follows is whole until then, and so an heir of those before it.
+func (a *assigner) line(id string) (there bool) {
+	out := &agentpb.Line{Id: id}
+	for s := range store.Snapshots.By(a.r, "line", id) {
+		switch {
+		case s.State == model.SnapshotCompleted, s.State == model.SnapshotDeleted && lifecycle.Followed(a.r, s):
+			out.Heirs = append(out.Heirs, s.ID)
+		case s.State == model.SnapshotDeleted && s.Host == a.host:
+			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
+		}
+		there = there || s.State == model.SnapshotDeleted && s.Host == a.host
+	}
+	if len(out.Deleted) > 0 {
+		a.put("line/"+id, &agentpb.Item{Value: &agentpb.Item_Line{Line: out}})
+	}
+	return there
+}
+
+var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
+	agentpb.SnapshotStatus_PENDING: model.SnapshotPending, agentpb.SnapshotStatus_COMPLETED: model.SnapshotCompleted,
+	agentpb.SnapshotStatus_FAILED: model.SnapshotError, agentpb.SnapshotStatus_GONE: model.SnapshotDeleted,
+}
+
+func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
+	return lifecycle.SnapshotReport{
+		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
+		SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode,
+	}
+}
+
+// minute is a time as hosts tell it; zero is none.
+func minute(unix int64) time.Time {
+	if unix == 0 {
+		return time.Time{}
+	}
+	return time.Unix(unix, 0)
+}

@@ -1,0 +1,163 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/netip"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// strays writes which guests a host has that the state does not know. Until all servers know
+// the table, the host's session remembers them.
+func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
+	ses.mu.Lock()
+	if kept != nil {
+		ses.kept, ses.keptWritten = kept, false
+	}
+	kept = ses.kept
+	written := ses.keptWritten
+	ses.mu.Unlock()
+	if written || kept == nil || !s.DB.Stale().Knows(2) {
+		return nil
+	}
+	there := map[string]bool{}
+	meta := store.Meta{Action: "ReportStray", Actor: ses.host}
+	for _, g := range kept.Guests {
+		row, err := toStray(ses.host, g)
+		if err != nil {
+			return err
+		}
+		if b := store.Boots.Get(s.DB.Stale(), model.BootID(row.Instance, row.Epoch)); b != nil && b.Host == ses.host && b.Phase < model.PhaseReleased {
+			continue // it is assigned: the host has not heard so yet
+		}
+		if lifecycle.Superseded(s.DB.Stale(), row) {
+			go s.endSuperseded(ctx, row)
+			continue
+		}
+		there[row.ID] = true
+		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.KeepStray(tx, row) }); err != nil {
+			return err
+		}
+	}
+	for old := range store.Strays.By(s.DB.Stale(), "host", ses.host) {
+		if there[old.ID] {
+			continue
+		}
+		if err := s.DB.Update(ctx, meta, func(tx *store.Tx) error { return lifecycle.ForgetStray(tx, old.ID) }); err != nil {
+			return err
+		}
+	}
+	ses.mu.Lock()
+	defer ses.mu.Unlock()
+	ses.keptWritten = ses.kept == kept
+	return nil
+}
+
+// endSuperseded ends what is left of a boot that the state has a later word of. Its volume is
+// the later one's.
+func (s *Server) endSuperseded(ctx context.Context, row *model.Stray) {
+	if err := s.EndStray(ctx, row.Host, row.Instance, false); err != nil && ctx.Err() == nil {
+		s.Log.Warn("cannot end a guest whose instance is elsewhere, or terminated", "host_id", row.Host, "instance_id", row.Instance, "err", err)
+	}
+}
+
+// EndStray has a host end a guest that the state does not know.
+func (s *Server) EndStray(ctx context.Context, host, instance string, deleteVolume bool) error {
+	_, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_EndKept{EndKept: &agentpb.EndKept{InstanceId: instance, DeleteVolume: deleteVolume}}})
+	return err
+}
+
+// toStray makes the row of a guest.
+func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
+	b := g.Boot
+	if b.GetInstanceId() == "" {
+		return nil, errors.New("a guest without an instance was reported")
+	}
+	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(&agentpb.KeptGuest{Boot: b, Volume: g.Volume})
+	if err != nil {
+		return nil, err
+	}
+	out := &model.Stray{
+		ID: model.StrayID(host, b.InstanceId), Host: host, Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(g.Phase),
+		Owned: model.Owned{Account: b.GetMetadata().GetAccount(), Region: b.GetMetadata().GetRegion()},
+		VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib), Assignment: encoded,
+	}
+	vpcs, groups := map[string]bool{}, map[string]bool{}
+	for _, n := range b.Interfaces {
+		vpcs[n.VpcId] = true
+		for _, id := range n.Groups {
+			groups[id] = true
+		}
+		for _, a := range append([]*agentpb.PrivateAddress{{PrivateIp: n.PrivateIp, PublicIp: n.PublicIp}}, n.Secondary...) {
+			out.Addresses = append(out.Addresses, store.Key(n.SubnetId, a.PrivateIp))
+			if public, err := netip.ParseAddr(a.PublicIp); err == nil {
+				out.Public = append(out.Public, public)
+			}
+		}
+	}
+	out.VPCs, out.Groups = slices.Sorted(maps.Keys(vpcs)), slices.Sorted(maps.Keys(groups))
+	return out, nil
+}
+
+// guest returns what a stray's host was last told of it; nothing if that cannot be read.
+func guest(s *model.Stray) *agentpb.KeptGuest {
+	out := new(agentpb.KeptGuest)
+	if err := proto.Unmarshal(s.Assignment, out); err != nil {
+		return new(agentpb.KeptGuest)
+	}
+	return out
+}
+
+// stray needs what a stray guest of the host does, as far as the state knows it: so its rules
+// follow the groups, and it reaches what is in its VPC.
+func (a *assigner) stray(id string) (there bool) {
+	s := store.Strays.Get(a.r, id)
+	if s == nil || s.Host != a.host {
+		return false
+	}
+	for _, id := range s.VPCs {
+		if store.VPCs.Get(a.r, id) != nil {
+			a.needs["vpc "+id] = true
+		}
+	}
+	for _, id := range s.Groups {
+		if store.SecurityGroups.Get(a.r, id) != nil {
+			a.needs["rules "+id] = true
+		}
+	}
+	return true
+}
+
+// strayNIC is nic for an interface that has no row: it may be a stray guest's.
+func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
+	for s := range store.Strays.List(a.r) {
+		if !slices.Contains(s.VPCs, vpc) {
+			continue
+		}
+		for _, n := range guest(s).GetBoot().GetInterfaces() {
+			if n.Id != id || n.VpcId != vpc {
+				continue
+			}
+			there = true
+			r := &agentpb.Remote{Id: n.Id, VpcId: n.VpcId, SubnetId: n.SubnetId, Mac: n.Mac, PrivateIp: n.PrivateIp}
+			out.groups, out.addresses = n.Groups, []string{n.PrivateIp}
+			for _, second := range n.Secondary {
+				r.Secondary = append(r.Secondary, second.PrivateIp)
+				out.addresses = append(out.addresses, second.PrivateIp)
+			}
+			if host := store.Hosts.Get(a.r, s.Host); s.Holds() && host != nil && host.Underlay.IsValid() {
+				r.Host = host.Underlay.String()
+				out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.Id, Value: &agentpb.Item_Remote{Remote: r}}}
+			}
+		}
+	}
+	return out, there
+}

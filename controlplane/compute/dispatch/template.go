@@ -1,0 +1,31 @@
+package dispatch
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// templates puts those of the region's fast launches whose guests a host could run.
+func (a *assigner) templates(h *model.Host) {
+	for f := range store.FastLaunches.By(a.r, "region", h.Region) {
+		image := store.Images.Get(a.r, f.Image)
+		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || f.MemoryMiB > h.MemoryMiB {
+			continue
+		}
+		t := &agentpb.Template{
+			Id:    f.ID,
+			Guest: &agentpb.Boot{Vcpus: int32(f.VCPUs), MemoryMib: int64(f.MemoryMiB), MaxInterfaces: int32(f.Interfaces), Firmware: f.Firmware, UefiData: image.UefiData},
+			Root:  &agentpb.Volume{ImageDigest: image.Digest, SizeGib: int32(f.RootGiB)},
+		}
+		if a.r.Knows(6) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that continue from it
+			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
+			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
+		}
+		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
+		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})
+	}
+}

@@ -1,0 +1,149 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/netip"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Visitors is the listener of guests' connections to the API, which their hosts bring.
+type Visitors struct {
+	conns  chan net.Conn
+	closed context.Context
+	close  context.CancelFunc
+}
+
+// NewVisitors returns a listener without connections.
+func NewVisitors() *Visitors {
+	v := &Visitors{conns: make(chan net.Conn)}
+	v.closed, v.close = context.WithCancel(context.Background())
+	return v
+}
+
+// Accept implements net.Listener.
+func (v *Visitors) Accept() (net.Conn, error) {
+	select {
+	case c := <-v.conns:
+		return c, nil
+	case <-v.closed.Done():
+		return nil, net.ErrClosed
+	}
+}
+
+// Close implements net.Listener.
+func (v *Visitors) Close() error { v.close(); return nil }
+
+// Addr implements net.Listener.
+func (v *Visitors) Addr() net.Addr { return guestAddress("guests") }
+
+// guestAddress is a guest's address and port with its VPC as the zone, as VPCs may have the same
+// addresses.
+type guestAddress string
+
+func (guestAddress) Network() string  { return "guest" }
+func (a guestAddress) String() string { return string(a) }
+
+// visit is one connection.
+type visit struct {
+	net.Conn
+	from guestAddress
+}
+
+// RemoteAddr implements net.Conn.
+func (v visit) RemoteAddr() net.Addr { return v.from }
+
+var errNoGuest = status.Error(codes.PermissionDenied, "no guest with that address runs there")
+
+// Visit implements agentpb.ControlServer.
+func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
+	ctx := stream.Context()
+	first, err := stream.Recv()
+	if err != nil {
+		return err
+	}
+	if s.Visitors == nil {
+		return status.Error(codes.Unimplemented, "guests are not let in here")
+	}
+	from, err := s.guestOf(ctx, first.Visitor)
+	if err != nil {
+		return err
+	}
+	ours, theirs := net.Pipe()
+	defer ours.Close()
+	select {
+	case s.Visitors.conns <- visit{theirs, from}:
+	case <-s.Visitors.closed.Done():
+		return status.Error(codes.Unavailable, "this server is going down")
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	go func() { // a guest that has said all still waits for its answer
+		for {
+			c, err := stream.Recv()
+			if err == nil {
+				_, err = ours.Write(c.Data)
+			}
+			if err != nil {
+				if !errors.Is(err, io.EOF) {
+					_ = ours.Close()
+				}
+				return
+			}
+		}
+	}()
+	defer context.AfterFunc(ctx, func() { _ = ours.Close() })()
+	buf := make([]byte, 16<<10)
+	for {
+		n, err := ours.Read(buf)
+		if n > 0 {
+			if err := stream.Send(&agentpb.Chunk{Data: buf[:n]}); err != nil {
+				return err
+			}
+		}
+		if err != nil {
+			return nil
+		}
+	}
+}
+
+// guestOf returns where a visitor is, by the state and not by its host's word.
+func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
+	if err := s.prove(ctx, in.GetHostId()); err != nil {
+		return "", err
+	}
+	at, err := netip.ParseAddrPort(in.GetAddress())
+	if err != nil {
+		return "", errNoGuest
+	}
+	v := s.DB.Stale()
+	i := store.Instances.Get(v, in.GetInstanceId())
+	if i == nil || !runsOn(lifecycle.Boot(v, i), in.GetHostId()) {
+		return "", errNoGuest
+	}
+	for n := range store.Interfaces.By(v, "instance", i.ID) {
+		for _, a := range n.PrivateIPs() {
+			if a == at.Addr() {
+				return guestAddress(fmt.Sprintf("%s%%%s:%d", a, n.VPC, at.Port())), nil
+			}
+		}
+	}
+	return "", errNoGuest
+}
+
+// Trust implements agentpb.ControlServer.
+func (s *Server) Trust(context.Context, *agentpb.TrustRequest) (*agentpb.TrustReply, error) {
+	if s.Visitors == nil {
+		return nil, status.Error(codes.Unimplemented, "guests are not let in here")
+	}
+	return &agentpb.TrustReply{Pem: s.Authorities()}, nil
+}

@@ -1,0 +1,116 @@
+package dispatch
+
+import (
+	"iter"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// vpcSet has a VPC's interfaces as its hosts know them.
+type vpcSet struct {
+	id      string
+	nics    map[string]*nic
+	users   map[*shared]struct{}
+	remotes stream // where they are
+	all     stream // what they are called, and in which groups they are
+}
+
+// vpc returns a VPC's interfaces.
+func (s *sets) vpc(id string) *vpcSet {
+	v := s.vpcs[id]
+	if v == nil {
+		v = &vpcSet{id: id, nics: map[string]*nic{}, users: map[*shared]struct{}{}, remotes: newStream(), all: newStream()}
+		s.vpcs[id] = v
+		for n := range store.Interfaces.By(s.view, "vpc", id) {
+			v.nic(n.ID).make(s)
+		}
+		for x := range store.Strays.List(s.view) {
+			for _, n := range guest(x).GetBoot().GetInterfaces() {
+				if n.VpcId == id {
+					v.nic(n.Id).make(s)
+				}
+			}
+		}
+		v.remotes.log, v.all.log = nil, nil // nobody has heard anything yet
+	}
+	return v
+}
+
+func (v *vpcSet) forget(s *sets) {
+	delete(s.vpcs, v.id)
+	for _, x := range []*stream{&v.remotes, &v.all} {
+		for h := range x.hosts {
+			x.leave(h)
+		}
+	}
+	for _, n := range v.nics {
+		s.relate(n, nil)
+	}
+}
+
+func (v *vpcSet) sorted() iter.Seq[*nic] {
+	return func(yield func(*nic) bool) {
+		for _, id := range slices.Sorted(maps.Keys(v.nics)) {
+			if !yield(v.nics[id]) {
+				return
+			}
+		}
+	}
+}
+
+// nic is an interface of a VPC as others than its own host know it.
+type nic struct {
+	notes
+	vpc *vpcSet
+	id  string
+	facts
+}
+
+// facts are what is known of an interface beyond its host.
+type facts struct {
+	remote            place // nothing if others do not reach it
+	names             []*agentpb.Name
+	groups, addresses []string
+}
+
+func (v *vpcSet) nic(id string) *nic {
+	n := v.nics[id]
+	if n == nil {
+		n = &nic{vpc: v, id: id}
+		v.nics[id] = n
+	}
+	return n
+}
+
+// make implements cell.
+func (n *nic) make(s *sets) {
+	var now facts
+	there, was, v := false, n.facts, n.vpc
+	s.look(n, "", func(a *assigner) { now, there = a.nic(v.id, n.id) })
+	n.facts = now
+	if !there {
+		s.relate(n, nil)
+		delete(v.nics, n.id)
+	}
+	v.remotes.set("remote/"+n.id, now.remote)
+	named := !slices.EqualFunc(was.names, now.names, func(a, b *agentpb.Name) bool { return proto.Equal(a, b) })
+	member := !slices.Equal(was.groups, now.groups) || !slices.Equal(was.addresses, now.addresses)
+	if !named && !member {
+		return
+	}
+	var item *agentpb.Item
+	if len(now.addresses) > 0 {
+		item = &agentpb.Item{Key: "nic/" + n.id, Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{Id: n.id, VpcId: v.id, Groups: now.groups, Addresses: now.addresses, Names: now.names}}}
+	}
+	v.all.set("nic/"+n.id, place{item: item})
+	for x := range v.users {
+		if g := x.core.GetGroup(); g == nil && named || g != nil && member && (slices.Contains(was.groups, g.Id) || slices.Contains(now.groups, g.Id)) {
+			x.joins()
+		}
+	}
+}

@@ -1,0 +1,57 @@
+package envelope
+
+import (
+	"crypto/hkdf"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+// A volume and the snapshots that share blocks with it have one data key. The blocks are sealed with that, and the
+// passphrase of the volume's file on its host is derived from it.
+
+// ebsContext is what data keys of volumes are encrypted with: no other use of the key opens them.
+var ebsContext = map[string]string{"mica:service": "ebs"}
+
+// NewDataKey returns a new data key of volumes, encrypted under a key.
+func NewDataKey(keys *seal.Keyring, k *model.KMSKey) ([]byte, error) {
+	secret := make([]byte, 32)
+	_, _ = rand.Read(secret)
+	return Encrypt(keys, k, secret, ebsContext)
+}
+
+// DataKey returns a data key of volumes as it is used.
+func DataKey(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, error) {
+	k := Of(r, encrypted)
+	if k == nil {
+		return nil, ErrKeyGone
+	}
+	return Decrypt(keys, k, encrypted, ebsContext)
+}
+
+// DataKeyToRemove is DataKey for who removes what is encrypted: that goes while the KMS key is disabled, too.
+func DataKeyToRemove(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]byte, error) {
+	k := Of(r, encrypted)
+	if k == nil {
+		return nil, ErrKeyGone
+	}
+	return decrypt(keys, k, encrypted, ebsContext)
+}
+
+// ErrKeyGone says that nobody can read something any more.
+var ErrKeyGone = errors.New("the KMS key that it is encrypted under was deleted")
+
+// Passphrase derives the passphrase of a volume's file from its data key.
+func Passphrase(dataKey []byte, volume string) (string, error) {
+	b, err := hkdf.Key(sha256.New, dataKey, nil, "luks/"+volume, 32)
+	if err != nil {
+		return "", fmt.Errorf("the passphrase of %s: %w", volume, err)
+	}
+	return hex.EncodeToString(b), nil
+}

@@ -1,0 +1,162 @@
+package lifecycle
+
+import (
+	"fmt"
+	"net/http"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Adoption is a stray guest as rows: what its host knows of it.
+type Adoption struct {
+	Instance   model.Instance
+	Boot       model.Boot
+	Interfaces []model.Interface // primary first
+	Volume     model.Volume
+}
+
+// Adopt makes a stray guest an instance of the state, as it runs. What the state has of it
+// already stays and is joined to it. Notes say what could not be as it was.
+func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error) {
+	if store.Accounts.Get(tx, a.Instance.Account) == nil {
+		return nil, notAdopted(s, "its account %s is not known", a.Instance.Account)
+	}
+	i := &a.Instance
+	if old := store.Instances.Get(tx, i.ID); old != nil {
+		if old.Desired == model.WantTerminated || old.Epoch > s.Epoch {
+			return nil, notAdopted(s, "the instance was terminated or started again since; end the guest instead")
+		}
+		next := *old
+		next.Epoch, next.Interfaces = i.Epoch, i.Interfaces
+		next.Desired, next.DesiredAt, next.Reason, next.Transition = i.Desired, tx.Now(), model.Reason{}, ""
+		i = &next
+		if err := retireBoots(tx, i.ID, s.Epoch); err != nil {
+			return nil, err
+		}
+	}
+	i.DesiredAt = tx.Now()
+	if err := ForgetStray(tx, s.ID); err != nil { // its room and addresses are the instance's from here
+		return nil, err
+	}
+	for n := range a.Interfaces {
+		more, err := adoptInterface(tx, s, &a.Interfaces[n])
+		if err != nil {
+			return nil, err
+		}
+		notes = append(notes, more...)
+	}
+	if err := adoptVolume(tx, s, &a.Volume); err != nil {
+		return nil, err
+	}
+	if i.ReservationID != "" && store.Reservations.Get(tx, i.ReservationID) == nil {
+		if err := store.Reservations.Put(tx, &model.Reservation{ID: i.ReservationID, Owned: i.Owned, Created: i.Created}); err != nil {
+			return nil, err
+		}
+	}
+	b := a.Boot
+	b.LastChange = tx.Now()
+	if b.Phase < model.PhaseEnded {
+		if err := hold(tx, &b); err != nil {
+			return nil, err
+		}
+	}
+	return notes, errorsOf(store.Boots.Put(tx, &b), store.Instances.Put(tx, i))
+}
+
+func notAdopted(s *model.Stray, format string, args ...any) error {
+	return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s cannot be adopted: "+format, append([]any{s.Instance}, args...)...)
+}
+
+// retireBoots ends an instance's boots of before an epoch: its guest is that one. Their hosts
+// are asked to end what they may have.
+func retireBoots(tx *store.Tx, instance string, before int64) error {
+	for _, b := range slices.Collect(store.Boots.By(tx, "instance", instance)) {
+		if b.Epoch >= before || b.Phase >= model.PhaseEnded {
+			continue
+		}
+		next := *b
+		next.Phase, next.Cause, next.LastChange = model.PhaseEnded, model.EndAsked, tx.Now()
+		if err := errorsOf(letGoOf(tx, b), store.Boots.Put(tx, &next)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// adoptInterface makes or takes over the row of an interface. Its private address must be
+// free; a public one that somebody has by now is lost.
+func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []string, err error) {
+	subnet := store.Subnets.Get(tx, n.Subnet)
+	if subnet == nil {
+		return nil, notAdopted(s, "its subnet %s is not known; restore a backup that has it, or end the guest", n.Subnet)
+	}
+	n.Zone, n.Created, n.Attached = subnet.Zone, tx.Now(), tx.Now()
+	if old := store.Interfaces.Get(tx, n.ID); old != nil {
+		if old.Instance != "" && old.Instance != s.Instance {
+			return nil, notAdopted(s, "its interface %s is %s's", n.ID, old.Instance)
+		}
+		n.Description, n.Tags, n.Created, n.DeleteOnTermination = old.Description, old.Tags, old.Created, old.DeleteOnTermination
+	}
+	for _, a := range n.PrivateIPs() {
+		if other := store.Interfaces.First(tx, "address", store.Key(n.Subnet, a.String())); other != nil && other.ID != n.ID {
+			return nil, notAdopted(s, "%s has its address %s by now", other.ID, a)
+		}
+	}
+	known := n.Groups[:0:0]
+	for _, g := range n.Groups {
+		if store.SecurityGroups.Get(tx, g) != nil {
+			known = append(known, g)
+		} else {
+			notes = append(notes, fmt.Sprintf("%s: the security group %s is not known", n.ID, g))
+		}
+	}
+	if len(known) == 0 {
+		if g := store.SecurityGroups.First(tx, "name", store.Key(n.VPC, "default")); g != nil {
+			known, notes = append(known, g.ID), append(notes, n.ID+" is in the VPC's default group now")
+		}
+	}
+	n.Groups = known
+	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
+}
+
+// adoptPublic keeps the public addresses of an interface that nobody else has.
+func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
+	keep := func(private netip.Addr, public *netip.Addr) {
+		if !public.IsValid() {
+			return
+		}
+		other, eip := store.Interfaces.First(tx, "public", public.String()), store.ElasticIPs.First(tx, "public", public.String())
+		switch {
+		case other != nil && other.ID != n.ID, eip != nil && eip.Interface != n.ID && (eip.Interface != "" || eip.Account != n.Account):
+			notes = append(notes, fmt.Sprintf("%s: its public address %s is another's by now", n.ID, public))
+			*public = netip.Addr{}
+		case eip != nil && eip.Interface == "":
+			notes = append(notes, fmt.Sprintf("%s: its public address %s is an Elastic IP, which is to be associated again", n.ID, public))
+			*public = netip.Addr{}
+		case eip == nil && private == n.PrivateIP:
+			n.AutoPublicIP = true
+		}
+	}
+	keep(n.PrivateIP, &n.PublicIP)
+	for k := range n.Secondary {
+		keep(n.Secondary[k].IP, &n.Secondary[k].Public)
+	}
+	return notes
+}
+
+func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
+	v.Created, v.Attached = tx.Now(), tx.Now()
+	if old := store.Volumes.Get(tx, v.ID); old != nil {
+		if old.Instance != "" && old.Instance != s.Instance {
+			return notAdopted(s, "its volume %s is %s's", v.ID, old.Instance)
+		}
+		next := *old
+		next.Host, next.Instance, next.State = v.Host, v.Instance, model.VolumeInUse
+		return store.Volumes.Put(tx, &next)
+	}
+	return store.Volumes.Put(tx, v)
+}

@@ -1,0 +1,64 @@
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// rescuedStays is how long a node stays where it was rescued to. By then the lease of a dead host is over, so the node does not go back there.
+const rescuedStays = 5 * time.Minute
+
+// Nodes returns the nodes of a load balancer, except those that end.
+func Nodes(r store.Reader, balancer string) []*model.NATGateway {
+	return slices.DeleteFunc(slices.Collect(store.BalancerNodes.By(r, "balancer", balancer)), func(n *model.NATGateway) bool { return !natWorks(n) })
+}
+
+// nodeHost returns the host for a load balancer's node; empty if none can run it. Any host of the region will do, since a small
+// cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a working host only if it shares it with another one.
+func nodeHost(r store.Reader, n *model.NATGateway, silent []string, now time.Time) string {
+	can := func(h *model.Host) bool {
+		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureBalancer) && !slices.Contains(silent, h.ID)
+	}
+	siblings, settling := map[string]int{}, false
+	for _, o := range Nodes(r, n.Balancer) {
+		if settling = settling || now.Sub(o.Rescued) < rescuedStays; o.ID != n.ID {
+			siblings[o.Host]++
+		}
+	}
+	if can(store.Hosts.Get(r, n.Host)) && (siblings[n.Host] == 0 || settling) {
+		return n.Host
+	}
+	subnet, yes := store.Subnets.Get(r, n.Subnet), map[bool]int{true: 1}
+	best, least := "", []int(nil)
+	for h := range store.Hosts.List(r) {
+		if !can(h) || subnet == nil {
+			continue
+		}
+		cost := []int{yes[h.Cordoned && h.ID != n.Host], siblings[h.ID], yes[h.ID != n.Host], yes[h.Zone != subnet.Zone], store.BalancerNodes.Count(r, "host", h.ID)}
+		if best == "" || slices.Compare(cost, least) < 0 {
+			best, least = h.ID, cost
+		}
+	}
+	return best
+}
+
+// RescueNodes moves a load balancer's nodes away from hosts that have fallen silent, long before their leases end. A node keeps
+// nothing, so it does no harm if such a host is alive after all.
+func RescueNodes(tx *store.Tx, balancer string, silent []string) error {
+	for _, n := range Nodes(tx, balancer) {
+		if !slices.Contains(silent, n.Host) {
+			continue
+		}
+		next := *n
+		if next.Host, next.Rescued = nodeHost(tx, n, silent, tx.Now()), tx.Now(); next.Host == "" {
+			continue
+		}
+		if err := store.BalancerNodes.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}

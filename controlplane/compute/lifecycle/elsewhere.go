@@ -1,0 +1,197 @@
+package lifecycle
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// A boot that its host could not begin is no fault of its instance: the disk is full, the
+// image does not come, libvirt fails. The instance stays pending, with its id and its
+// addresses, and PlaceAnew gives it its next boot on another host. That is safe because
+// the host has said that the guest never ran and never will.
+
+// maxHosts is how many hosts a boot is tried on. What fails on so many is hardly their
+// fault.
+const maxHosts = 3
+
+// backSoon is how long a boot without room waits for hosts that have just lost touch, as
+// they all do for a moment when the leader changes.
+const backSoon = time.Minute
+
+// goesElsewhere reports whether a boot that ended is to be placed on another host.
+func goesElsewhere(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
+	if !tx.Knows(2) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxHosts {
+		return false
+	}
+	if i.Placement.Tenancy == "host" { // its account has chosen the host
+		return false
+	}
+	on := hostsWithVolume(tx, i, b)
+	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+		if h.ID != b.Host && !tried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {
+			return true
+		}
+	}
+	return false
+}
+
+func tried(all []model.Attempt, host string) bool {
+	return slices.ContainsFunc(all, func(a model.Attempt) bool { return a.Host == host })
+}
+
+// hostsWithVolume are those that have the root volume of a boot that ended, or could make
+// it; nil is all.
+func hostsWithVolume(r store.Reader, i *model.Instance, b *model.Boot) []string {
+	h := store.Hosts.Get(r, b.Host)
+	shared := h != nil && h.Storage != ""
+	v := store.Volumes.Get(r, i.RootVolume)
+	if b.IsFirst() && (!shared || v == nil || v.State == model.VolumeCreating) {
+		return nil // nothing was written to it
+	}
+	return WithVolume(r, i, b.Host)
+}
+
+// WithVolume returns the hosts on which an instance can start whose root volume is on a
+// host: that one, and those that share its storage.
+func WithVolume(r store.Reader, i *model.Instance, host string) []string {
+	out := []string{host}
+	was := store.Hosts.Get(r, host)
+	if was == nil || was.Storage == "" {
+		return out
+	}
+	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+		if h.ID != host && h.Storage == was.Storage {
+			out = append(out, h.ID)
+		}
+	}
+	return out
+}
+
+// PlaceAnew gives an instance whose host could not begin its boot the next one, elsewhere.
+// Without room anywhere the boot has failed for good. It changes nothing for others.
+func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
+	i := store.Instances.Get(tx, id)
+	if i == nil || i.Effective() != model.WantRunning {
+		return nil
+	}
+	old := Boot(tx, i)
+	if old == nil || !old.Elsewhere {
+		return nil
+	}
+	attempts := append(slices.Clone(old.Attempts), model.Attempt{Host: old.Host, Reason: old.Reason})
+	request := placeAgain(tx, i, old, attempts)
+	place, why := scheduler.Place(View(tx, i.Region, policy), request)
+	if len(place.Assignments) == 0 {
+		if backWithin(tx, i, backSoon) {
+			return nil
+		}
+		return nowhere(tx, i, old, why.String())
+	}
+	assignment := place.Assignments[0]
+	if r := store.CapacityReservations.Get(tx, old.Reservation); assignment.Reservation == "" && r != nil && r.State == model.ReservationActive && r.Available() > 0 {
+		assignment.Reservation = r.ID
+	}
+	assignment.Why = fmt.Sprintf("%s could not start it (%s); %s", old.Host, old.Reason.Message, assignment.Why)
+	if err := moveVolumes(tx, i, assignment.Host); err != nil {
+		return err
+	}
+	next := *i
+	next.Epoch = next.NextEpoch()
+	if next.Placement.Chosen {
+		next.Placement.Partition = assignment.Partition
+	}
+	if err := store.Instances.Put(tx, &next); err != nil {
+		return err
+	}
+	if err := BeginIn(tx, &next, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment); err != nil {
+		return err
+	}
+	b := *Boot(tx, &next)
+	b.Attempts, b.First = attempts, old.IsFirst()
+	return store.Boots.Put(tx, &b)
+}
+
+// placeAgain asks for room on a host that has not failed the instance yet.
+func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []model.Attempt) scheduler.Request {
+	r := requestOf(tx, i, old)
+	r.Hosts = hostsWithVolume(tx, i, old)
+	for _, a := range attempts {
+		r.Avoid = append(r.Avoid, a.Host)
+	}
+	if old.IsFirst() {
+		r.DiskMiB = diskMiB(tx, i.ID)
+	}
+	if r.Group != nil && i.Placement.Chosen {
+		r.Group.Partition = 0
+	}
+	if c := store.CapacityReservations.Get(tx, old.Reservation); c != nil && c.State == model.ReservationActive {
+		for _, host := range slotHosts(tx, c) {
+			r.Slots = append(r.Slots, scheduler.Slot{Reservation: c.ID, Host: host, Count: c.Slots[host]})
+		}
+	}
+	return r
+}
+
+// diskMiB is by how much the volumes of an instance can grow on a new host.
+func diskMiB(r store.Reader, instance string) (mib int) {
+	for v := range store.Volumes.By(r, "instance", instance) {
+		mib += v.SizeGiB << 10
+	}
+	return mib
+}
+
+// moveVolumes notes that an instance's volumes are on another host from now on.
+func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
+	for v := range store.Volumes.By(tx, "instance", i.ID) {
+		next := *v
+		next.Host = host
+		if err := store.Volumes.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// backWithin reports whether a host of the instance's zone was up so short a time ago that
+// it may well be back.
+func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
+	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+		if !h.Up && !h.Cordoned && tx.Now().Sub(h.UpChanged) < d {
+			return true
+		}
+	}
+	return false
+}
+
+// nowhere ends a boot for which there is no other host. Why there is none tells what others
+// have on the hosts: it goes to the boot's timeline, which operators see, and not into the
+// reason, which the instance's account sees.
+func nowhere(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
+	if err := note(tx, old.ID, "no host", why); err != nil {
+		return err
+	}
+	old = store.Boots.Get(tx, old.ID)
+	next := *old
+	next.Elsewhere = false
+	next.Reason = fault(old.Reason, "the guest could not be started")
+	next.Reason.Message = clip(next.Reason.Message + "; no other host can take it")
+	if err := store.Boots.Put(tx, &next); err != nil {
+		return err
+	}
+	return releaseAddresses(tx, i)
+}
+
+// releaseAddresses takes back the addresses that were lent for a boot.
+func releaseAddresses(tx *store.Tx, i *model.Instance) error {
+	for _, id := range i.Interfaces {
+		if err := ReleasePublicAddress(tx, id); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,226 @@
+package lifecycle
+
+import (
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// TasksShown is for how long a task that imported or exported images is shown after its end.
+const TasksShown = 7 * 24 * time.Hour
+
+// ImportSnapshot has a host make a snapshot of a disk in a file. The caller has filled in whose it is, where the file is, what
+// its user says of it, and how it is encrypted.
+func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
+	h := carrier(tx, s.Region, func(h *model.Host) bool { return h.Repository != "" })
+	if h == nil {
+		return nil, fmt.Errorf("%w: no host that is up has one and imports disks", ErrNoRepository)
+	}
+	s.ID, s.Volume, s.Created, s.State, s.Begun, s.Copied = ids.New(ids.Snapshot), UnknownVolume, tx.Now(), model.SnapshotPending, true, true
+	s.Host, s.Repository = h.ID, h.Repository
+	if s.Line = s.ID; s.KMSKey == "" {
+		s.Key = make([]byte, 32)
+		_, _ = rand.Read(s.Key)
+	}
+	return &s, store.Snapshots.Put(tx, &s)
+}
+
+// carrier is a host of a region that is up, imports and exports disks, and fits; of several the one that is at fewest.
+func carrier(r store.Reader, region string, fits func(*model.Host) bool) (best *model.Host) {
+	least := 0
+	for h := range store.Hosts.List(r) {
+		if !h.Up || !h.Transfers || h.Region != region || !fits(h) {
+			continue
+		}
+		if at := store.Snapshots.Count(r, "busy", h.ID) + store.ImageTasks.Count(r, "busy", h.ID); best == nil || at < least {
+			best, least = h, at
+		}
+	}
+	return best
+}
+
+// BeginExport has a host write an image into a bucket. The caller has filled in what is to be written, and where.
+func BeginExport(tx *store.Tx, t *model.ImageTask) error {
+	t.Host, t.State, t.Stage = exporter(tx, t, ""), model.TaskActive, "pending"
+	if t.Host == "" {
+		return fmt.Errorf("%w of the image %s: no host that is up reaches it", ErrNoRepository, t.Image)
+	}
+	return store.ImageTasks.Put(tx, t)
+}
+
+// exporter is a host besides one that reaches what a task exports.
+func exporter(r store.Reader, t *model.ImageTask, besides string) string {
+	s := store.Snapshots.Get(r, t.SnapshotID)
+	h := carrier(r, t.Region, func(h *model.Host) bool {
+		return h.ID != besides && (t.Digest != "" || s != nil && h.Repository == s.Repository)
+	})
+	if h == nil {
+		return ""
+	}
+	return h.ID
+}
+
+// reportExport takes a host's word about an image that it exports.
+func reportExport(tx *store.Tx, host string, r SnapshotReport) error {
+	t := store.ImageTasks.Get(tx, r.ID)
+	if t == nil || !t.Exports() {
+		return nil
+	}
+	if t.Host != host {
+		return fmt.Errorf("export %s: %w but %s's", r.ID, ErrWrongHost, t.Host)
+	}
+	next := *t
+	switch r.State {
+	case model.SnapshotCompleted:
+		next.Progress, next.Stage = 100, ""
+		return endTask(tx, &next, model.TaskCompleted, "")
+	case model.SnapshotError:
+		return endTask(tx, &next, model.TaskFailed, r.Message)
+	}
+	next.Progress, next.Stage, next.Message = max(t.Progress, min(r.Progress, 99)), cmp.Or(r.Stage, t.Stage), clip(r.Message)
+	if next.Progress == t.Progress && next.Stage == t.Stage && next.Message == t.Message {
+		return nil
+	}
+	return store.ImageTasks.Put(tx, &next)
+}
+
+func endTask(tx *store.Tx, t *model.ImageTask, state, message string) error {
+	t.State, t.Message, t.Ended = state, clip(message), tx.Now()
+	return store.ImageTasks.Put(tx, t)
+}
+
+// CancelTask ends a task for its user, and deletes what it has made. That the task is active is for the caller to see to.
+func CancelTask(tx *store.Tx, t *model.ImageTask, reason string) error {
+	next := *t
+	if err := endTask(tx, &next, model.TaskDeleted, reason); err != nil {
+		return err
+	}
+	return dropImported(tx, &next)
+}
+
+// dropImported deletes the snapshots that a task has made.
+func dropImported(tx *store.Tx, t *model.ImageTask) error {
+	for _, d := range t.Disks {
+		s := store.Snapshots.Get(tx, d.Snapshot)
+		if s == nil || d.Given || s.State == model.SnapshotDeleted {
+			continue
+		}
+		if err := DeleteSnapshot(tx, s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// settleTasks moves on the tasks that import a snapshot. One that fails leaves nothing.
+func settleTasks(tx *store.Tx, s *model.Snapshot) error {
+	for _, t := range slices.Collect(store.ImageTasks.By(tx, "snapshot", s.ID)) {
+		next := *t
+		next.Disks = slices.Clone(t.Disks)
+		whole := true
+		for i, d := range t.Disks {
+			x := store.Snapshots.Get(tx, d.Snapshot)
+			whole = whole && x != nil && x.State == model.SnapshotCompleted
+			if x != nil && !d.Given {
+				next.Disks[i].Bytes = x.Import.Bytes
+			}
+		}
+		var err error
+		switch {
+		case s.State == model.SnapshotError:
+			if err = endTask(tx, &next, model.TaskFailed, s.Message); err == nil {
+				err = dropImported(tx, &next)
+			}
+		case s.State == model.SnapshotDeleted:
+			if err = endTask(tx, &next, model.TaskDeleted, "the snapshot "+s.ID+" was deleted"); err == nil {
+				err = dropImported(tx, &next)
+			}
+		case whole:
+			err = finishImport(tx, &next)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// SettleTask ends the tasks for which all snapshots are there, of those that import one.
+func SettleTask(tx *store.Tx, snapshot string) error {
+	return settleTasks(tx, store.Snapshots.Get(tx, snapshot))
+}
+
+// ImportedRoot is the root device of imported images, as EC2 calls it.
+const ImportedRoot = "/dev/sda1"
+
+// finishImport makes the image that a task is for.
+func finishImport(tx *store.Tx, t *model.ImageTask) error {
+	t.Progress, t.Stage = 100, ""
+	if t.Arch == "" { // it was for the snapshot alone
+		return endTask(tx, t, model.TaskCompleted, "")
+	}
+	root := store.Snapshots.Get(tx, t.Disks[0].Snapshot)
+	i := &model.Image{
+		ID: ids.New(ids.Image), Owned: t.Owned, Name: t.ID, Description: t.Description, VirtualBytes: int64(root.SizeGiB) << 30, Arch: t.Arch,
+		RootDevice: cmp.Or(t.Disks[0].Device, ImportedRoot), SnapshotID: root.ID, BootMode: cmp.Or(t.BootMode, root.Import.BootMode, "legacy-bios"),
+		ENASupport: true, State: ImageAvailable, Created: tx.Now(), Encrypted: root.KMSKey != "",
+	}
+	for _, d := range t.Disks[1:] {
+		s := store.Snapshots.Get(tx, d.Snapshot)
+		i.Devices = append(i.Devices, model.ImageDevice{
+			Device: d.Device, Shape: model.VolumeShape{SizeGiB: s.SizeGiB, Type: "gp2"}, SnapshotID: s.ID, DeleteOnTermination: true, Encrypted: s.KMSKey != "",
+		})
+	}
+	t.Image = i.ID
+	if err := endTask(tx, t, model.TaskCompleted, ""); err != nil {
+		return err
+	}
+	return store.Images.Put(tx, i)
+}
+
+// loseTransfers gives what a host that goes was to import and export to others. What no other can do has failed.
+func loseTransfers(tx *store.Tx, host string) error {
+	for _, t := range slices.Collect(store.ImageTasks.By(tx, "busy", host)) {
+		next := *t
+		if next.Host = exporter(tx, t, host); next.Host == "" {
+			if err := endTask(tx, &next, model.TaskFailed, "its host was lost, and no other reaches the image"); err != nil {
+				return err
+			}
+		} else if err := store.ImageTasks.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+		if s.State != model.SnapshotPending || !s.Import.Is() {
+			continue
+		}
+		other := carrier(tx, s.Region, func(h *model.Host) bool { return h.ID != host && h.Repository == s.Repository })
+		if other == nil {
+			continue
+		}
+		next := *s
+		next.Host = other.ID
+		if err := store.Snapshots.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ForgetTasks removes what has been over for long.
+func ForgetTasks(tx *store.Tx) error {
+	for t := range store.ImageTasks.List(tx) {
+		if !t.Ended.IsZero() && tx.Now().Sub(t.Ended) >= TasksShown {
+			if err := store.ImageTasks.Delete(tx, t.ID); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,74 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// codeHibernated is EC2's reason for a hibernated instance. A host ends a boot with it once the memory is on disk.
+const codeHibernated = "Client.UserInitiatedHibernate"
+
+// Hibernate stops a running instance and has its host save the guest's memory for the next start.
+func Hibernate(tx *store.Tx, i *model.Instance) error {
+	next := *i
+	next.Memory, next.Saved = model.BootID(i.ID, i.Epoch), savedGuest(tx, Boot(tx, i))
+	return want(tx, &next, model.WantStopped, false)
+}
+
+// followMemory forgets an instance's saved memory when a report shows that it was used, or was never saved.
+func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instance, error) {
+	if i.Memory == "" {
+		return i, nil
+	}
+	ran := b.Phase == model.PhaseRunning || slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == "resumed" })
+	next := *i
+	switch {
+	case i.Memory != b.ID && ran:
+		dropMemory(&next, "User initiated shutdown")
+	case i.Memory != b.ID && b.Phase >= model.PhaseEnded && b.IsFirst():
+		next.Memory = "" // a fast launch that failed: the next attempt boots
+	case i.Memory == b.ID && b.Phase >= model.PhaseEnded && b.Reason.Code != codeHibernated:
+		dropMemory(&next, cmp.Or(b.Reason.Message, "The guest ended before its memory was saved"))
+	default:
+		return i, nil
+	}
+	return &next, store.Instances.Put(tx, &next)
+}
+
+// dropMemory has an instance's next guest boot, and says why where the instance was shown as hibernated.
+func dropMemory(i *model.Instance, why string) {
+	if i.Memory, i.Saved = "", (model.SavedGuest{}); i.Reason.Code == codeHibernated {
+		i.Reason = model.ReasonFor("Client.UserInitiatedShutdown", why)
+	}
+}
+
+// ReportTemplate takes a host's word on the template of a fast launch. The first host to finish decides the state;
+// hosts without the template boot their guests.
+func ReportTemplate(tx *store.Tx, id, failure string) error {
+	f := store.FastLaunches.Get(tx, id)
+	if f == nil || f.State != model.FastLaunchEnabling {
+		return nil
+	}
+	next := *f
+	next.State, next.Changed = model.FastLaunchEnabled, tx.Now()
+	if failure != "" {
+		next.State, next.Reason = model.FastLaunchFailed, clip(failure)
+	}
+	return store.FastLaunches.Put(tx, &next)
+}
+
+// endFastLaunches has hosts delete all accounts' templates of an image.
+func endFastLaunches(tx *store.Tx, i *model.Image) error {
+	for _, f := range slices.Collect(store.FastLaunches.By(tx, "region", i.Region)) {
+		if f.Image != i.ID {
+			continue
+		}
+		if err := store.FastLaunches.Delete(tx, f.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,187 @@
+package lifecycle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// A restore of the whole cloud changes the saved state before any server runs on it: every boot ends, every volume gets
+// the snapshot that it comes back from, and every host is removed. The leader then places instances and volumes on new
+// hosts as these appear. No step terminates an instance.
+
+// awaitsHost is the StateTransitionReason of an instance that AwaitsHost.
+const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
+
+// Usable refuses a volume whose restore has not yet removed its earlier content.
+func Usable(v *model.Volume) error {
+	if v != nil && v.Restore.Blocks() {
+		return apierr.New("IncorrectState", "The volume '%s' is being restored from a backup. Try again later.", v.ID)
+	}
+	return nil
+}
+
+// LoseGuest ends the boots of an instance whose hosts no longer exist. If the instance was to run it AwaitsHost, unless
+// stop gives a reason to leave it stopped.
+func LoseGuest(tx *store.Tx, id, stop string) error {
+	i := store.Instances.Get(tx, id)
+	runs := i.Effective() == model.WantRunning
+	if b := Boot(tx, i); b != nil {
+		if err := endThere(tx, i, b.Host); err != nil {
+			return err
+		}
+	}
+	for _, b := range slices.Collect(store.Boots.By(tx, "instance", id)) {
+		end := *b
+		if end.Phase = model.PhaseReleased; b.Epoch == i.Epoch && runs {
+			end.Cause, end.Elsewhere = model.EndRestored, false
+		}
+		if err := store.Boots.Put(tx, &end); err != nil {
+			return err
+		}
+	}
+	next := *store.Instances.Get(tx, id)
+	if next.Memory != "" {
+		dropMemory(&next, "The saved memory is not in the backup")
+	}
+	if runs && stop == "" {
+		next.Transition = awaitsHost
+	} else if runs {
+		next.Desired, next.DesiredAt, next.Reason = model.WantStopped, tx.Now(), model.ReasonFor("Server.Restored", clip(stop))
+		next.Transition = next.Reason.Code
+	}
+	if err := store.Instances.Put(tx, &next); err != nil || next.Effective() == model.WantRunning {
+		return err
+	}
+	return errorsOf(releaseAddresses(tx, &next), guestGone(tx, id, false))
+}
+
+// RestoreVolume makes a volume whose hosts no longer exist come back from a snapshot.
+func RestoreVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
+	return reviveVolume(tx, v, s, model.RestoreUnchecked, nil)
+}
+
+// LoseContent detaches a volume that cannot be restored, and shows its owner why.
+func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
+	if v.State == model.VolumeDeleting || v.Bin.Holds() {
+		return store.Volumes.Delete(tx, v.ID)
+	}
+	if err := volumeDetached(tx, v); err != nil {
+		return err
+	}
+	lost := *store.Volumes.Get(tx, v.ID)
+	lost.State, lost.Fault = model.VolumeError, clip(why)
+	lost.Host, lost.From, lost.Leftovers, lost.Made, lost.Loading, lost.Restore = "", "", nil, false, false, ""
+	return store.Volumes.Put(tx, &lost)
+}
+
+// ForgetHost removes a host of the cloud that a backup was made of, after its guests and volumes were dealt with. It is
+// not listed among the removed hosts, so the same machine may come back.
+func ForgetHost(tx *store.Tx, id string) error {
+	h := *store.Hosts.Get(tx, id)
+	h.Up, h.Storage = false, ""
+	if err := store.Hosts.Put(tx, &h); err != nil {
+		return err
+	}
+	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", id)) {
+		next := *s
+		if next.Host = ""; s.State == model.SnapshotPending { // AdoptDeleted finds a host for the others
+			next.State, next.Message = model.SnapshotError, "it was not finished when the backup was made"
+		}
+		if err := putSnapshot(tx, &next); err != nil {
+			return err
+		}
+	}
+	for _, s := range slices.Collect(store.Strays.By(tx, "host", id)) {
+		if err := store.Strays.Delete(tx, s.ID); err != nil {
+			return err
+		}
+	}
+	return errorsOf(GiveUp(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id))
+}
+
+// AwaitsHost reports whether an instance ran when the backup was made, and has not been started since the restore.
+func AwaitsHost(r store.Reader, i *model.Instance) bool {
+	b := Boot(r, i)
+	return b != nil && i.Effective() == model.WantRunning && b.Cause == model.EndRestored
+}
+
+// RestoreHosts returns the hosts of a volume's zone that can restore it now.
+func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
+	s := store.Snapshots.Get(r, v.SnapshotID)
+	for h := range store.Hosts.By(r, "zone", store.Key(v.Region, v.Zone)) {
+		if s != nil && h.Up && h.Repository == s.Repository && slices.Contains(h.Features, model.FeatureBackups) {
+			hosts = append(hosts, h)
+		}
+	}
+	return hosts
+}
+
+// PlaceRestored chooses a host for an instance that AwaitsHost, or says why there is none.
+func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string, err error) {
+	old := Boot(tx, i)
+	request := requestOf(tx, i, old)
+	for _, v := range volumesOf(tx, i.ID) {
+		if v.Restore == "" {
+			continue
+		}
+		request.Hosts = []string{}
+		for _, h := range RestoreHosts(tx, v) {
+			request.Hosts = append(request.Hosts, h.ID)
+		}
+		if v.Restore.Blocks() || len(request.Hosts) == 0 {
+			return fmt.Sprintf("no host in %s reaches the backups", i.Zone), nil
+		}
+	}
+	place, explanation := scheduler.Place(View(tx, i.Region, policy), request)
+	if len(place.Assignments) == 0 {
+		return explanation.String(), nil
+	}
+	return "", startRevived(tx, i, old, place.Assignments[0])
+}
+
+// FetchRestored has a host fetch a restored volume that no guest is about to use. For a volume without a host it prefers
+// the host of the instance's other volumes, and then the host with the most free space. It does nothing if no host can.
+func FetchRestored(tx *store.Tx, v *model.Volume) error {
+	next := *v
+	if next.Restore = model.RestoreFetching; v.Host != "" {
+		return store.Volumes.Put(tx, &next)
+	}
+	hosts := slices.DeleteFunc(RestoreHosts(tx, v), func(h *model.Host) bool { return h.Cordoned })
+	if len(hosts) == 0 {
+		return nil
+	}
+	room := func(h *model.Host) int {
+		mib := h.FreeMiB
+		for other := range store.Volumes.By(tx, "host", h.ID) {
+			if other.Restore != "" {
+				mib -= other.SizeGiB << 10
+			}
+		}
+		return mib
+	}
+	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
+	for _, other := range volumesOf(tx, v.Instance) {
+		if v.Instance != "" && slices.ContainsFunc(hosts, func(h *model.Host) bool { return h.ID == other.Host }) {
+			next.Host = other.Host
+		}
+	}
+	return store.Volumes.Put(tx, &next)
+}
+
+// Revert replaces the content of a volume that no guest uses with one of its snapshots.
+func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
+	if i := store.Instances.Get(tx, v.Instance); i != nil && i.Memory != "" { // the memory belongs to the old content
+		next := *i
+		dropMemory(&next, "A volume was restored from a backup")
+		if err := store.Instances.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return reviveVolume(tx, v, s, model.RestoreClearing, v.Hosts())
+}

@@ -1,0 +1,31 @@
+package lifecycle
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// A host says of a boot that it ended as it was asked to, and the state, a backup's, has asked
+// for nothing: the instance is what its user made of it, and is not started again.
+func TestEndedByACallThatIsForgotten(t *testing.T) {
+	w := newWorld(t)
+	for id, deleted := range map[string]bool{"stopped": false, "terminated": true} {
+		w.running(id, nil)
+		w.update(func(tx *store.Tx) error {
+			return ReportBoot(tx, "host-1", BootReport{Instance: id, Epoch: 1, Phase: model.PhaseReleased, Cause: model.EndAsked, DiskDeleted: deleted})
+		})
+		w.wantState(id, id)
+		if why := model.StateReasonOf(w.instance(id)); why.Code != "Client.UserInitiatedShutdown" || !strings.Contains(why.Message, id+" after the backup") {
+			t.Errorf("%s because %+v", id, why)
+		}
+	}
+	w.wantUsage()
+	if v := store.Interfaces.Get(w.view(), "eni-terminated"); v != nil {
+		t.Errorf("it keeps %+v", v)
+	}
+	w.start("stopped")
+	w.wantState("stopped", "pending")
+}

@@ -1,0 +1,334 @@
+package lifecycle
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// SnapshotReport is what a host says of a snapshot that it makes or removes.
+type SnapshotReport struct {
+	ID       string
+	State    model.SnapshotState // deleted: nothing of it is left
+	Progress int
+	Message  string
+	Stored   int64
+	Begun    bool
+	Written  time.Time // when blocks of it came last, if they are sent
+
+	// What follows is of a disk that is imported or exported.
+	SizeGiB  int
+	Bytes    int64 // of its file
+	Stage    string
+	BootMode string
+}
+
+// ErrNoRepository says that a volume's host has no place for snapshots.
+var ErrNoRepository = errors.New("its host has no repository for snapshots")
+
+// BeginSnapshot has a volume's host make a snapshot. The caller has filled in whose it is, and what
+// its user says of it.
+func BeginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
+	return beginSnapshot(tx, v, s, false)
+}
+
+// BeginFullSnapshot is BeginSnapshot for a snapshot that shares no blocks with earlier ones.
+func BeginFullSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
+	return beginSnapshot(tx, v, s, true)
+}
+
+func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (*model.Snapshot, error) {
+	if err := Usable(v); err != nil {
+		return nil, err
+	}
+	v, err := settled(tx, v)
+	if err != nil {
+		return nil, err
+	}
+	h := store.Hosts.Get(tx, v.Host)
+	if h == nil || h.Repository == "" {
+		why := "the host's agent is older than snapshots"
+		if h == nil {
+			why = "no host of its zone has one"
+		} else if h.RepositoryPlace != "" {
+			why = h.RepositoryPlace
+		}
+		return nil, fmt.Errorf("%w: %s", ErrNoRepository, why)
+	}
+	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
+	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, h.Repository, v.KMSKey
+	if p := parentOf(tx, v, h.Repository); p != nil && !full {
+		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
+	} else if s.Line = s.ID; v.KMSKey != "" {
+		s.Key = v.DataKey
+	} else {
+		s.Key = make([]byte, 32)
+		_, _ = rand.Read(s.Key)
+	}
+	return &s, store.Snapshots.Put(tx, &s)
+}
+
+// UnknownVolume is what EC2 shows of snapshots that were not made of a volume.
+const UnknownVolume = "vol-ffffffff"
+
+// CopySnapshot has a host make a snapshot that has all of another, in the same repository. They share blocks unless the
+// copy is encrypted otherwise. The caller has filled in whose it is, what its user says of it, and how it is encrypted.
+func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
+	host := reaches(tx, of.Repository, "")
+	if host == "" {
+		return nil, fmt.Errorf("%w of the snapshot %s: no host that is up reaches it", ErrNoRepository, of.ID)
+	}
+	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), UnknownVolume, of.SizeGiB, tx.Now()
+	s.State, s.Host, s.Repository, s.Copied, s.Begun = model.SnapshotPending, host, of.Repository, true, true
+	if s.KMSKey == of.KMSKey && (s.KMSKey == "" || bytes.Equal(s.Key, of.Key)) {
+		s.Parent, s.Line, s.Key = of.ID, of.Line, of.Key
+	} else {
+		s.Source, s.Line = of.ID, s.ID
+	}
+	return &s, store.Snapshots.Put(tx, &s)
+}
+
+// settled gives a volume that never was in a guest a host, which makes its file: that of its instance, or one
+// that reaches the snapshot that the volume begins as.
+func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
+	if v.Host != "" {
+		return v, nil
+	}
+	next := *v
+	if i := store.Instances.Get(tx, v.Instance); i != nil {
+		if root := store.Volumes.Get(tx, i.RootVolume); root != nil {
+			next.Host = root.Host
+		}
+	}
+	from := store.Snapshots.Get(tx, v.SnapshotID)
+	for h := range store.Hosts.By(tx, "zone", store.Key(v.Region, v.Zone)) {
+		if next.Host == "" && h.Up && h.Repository != "" && (from == nil || from.Repository == h.Repository) {
+			next.Host = h.ID
+		}
+	}
+	if next.Host == "" {
+		return v, nil
+	}
+	return &next, store.Volumes.Put(tx, &next)
+}
+
+// parentOf returns the snapshot that has most of a volume's content: its last one, or the one that
+// it was made from. It is nil if there is none in the repository, or if its line is damaged.
+func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.Snapshot) {
+	fits := func(s *model.Snapshot) bool {
+		return s != nil && s.State == model.SnapshotCompleted && s.Repository == repository && s.SizeGiB <= v.SizeGiB &&
+			s.KMSKey == v.KMSKey && (v.KMSKey == "" || bytes.Equal(s.Key, v.DataKey))
+	}
+	for s := range store.Snapshots.By(r, "volume", v.ID) {
+		if fits(s) && (last == nil || s.Created.After(last.Created)) {
+			last = s
+		}
+	}
+	if s := store.Snapshots.Get(r, v.SnapshotID); last == nil && fits(s) {
+		last = s
+	}
+	if last != nil {
+		for s := range store.Snapshots.By(r, "line", last.Line) {
+			if s.Damage != "" {
+				return nil
+			}
+		}
+	}
+	return last
+}
+
+// DeleteSnapshot takes a snapshot from its user. Its host removes what no other refers to.
+func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
+	next := *s
+	next.Owned, next.State, next.Tags, next.Host, next.Bin = model.Owned{}, model.SnapshotDeleted, nil, collector(tx, s), model.Bin{}
+	next.Backup = ""
+	if err := store.Snapshots.Put(tx, &next); err != nil || !s.Import.Is() {
+		return err
+	}
+	return settleTasks(tx, &next)
+}
+
+// collector is a host that reaches the snapshot's repository, its own if that is up.
+func collector(r store.Reader, s *model.Snapshot) string {
+	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Repository == s.Repository {
+		return h.ID
+	}
+	return cmp.Or(reaches(r, s.Repository, s.Host), s.Host)
+}
+
+// ReportSnapshot takes a host's word about a snapshot. Saying it again changes nothing.
+func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
+	s := store.Snapshots.Get(tx, r.ID)
+	if s == nil {
+		return reportExport(tx, host, r)
+	}
+	if s.Host != host {
+		return fmt.Errorf("snapshot %s: %w but %s's", r.ID, ErrWrongHost, s.Host)
+	}
+	next := *s
+	switch {
+	case s.State == model.SnapshotDeleted && r.State == model.SnapshotDeleted:
+		return store.Snapshots.Delete(tx, s.ID)
+	case s.State != model.SnapshotPending:
+		return nil
+	case s.Open():
+		if r.Written.After(s.Upload.Written) {
+			next.Upload.Written = tx.Now()
+			return store.Snapshots.Put(tx, &next)
+		}
+		return nil
+	case r.State == model.SnapshotPending:
+		next.Progress, next.Message, next.Begun = max(s.Progress, min(r.Progress, 99)), clip(r.Message), s.Begun || r.Begun
+	case r.State == model.SnapshotCompleted:
+		next.State, next.Progress, next.Message, next.Stored, next.Completed = r.State, 100, "", r.Stored, tx.Now()
+	case r.State == model.SnapshotError:
+		next.State, next.Message = r.State, clip(r.Message)
+	}
+	if s.Import.Is() {
+		next.SizeGiB, next.Import.Bytes = max(s.SizeGiB, r.SizeGiB), max(s.Import.Bytes, r.Bytes)
+		next.Import.Stage, next.Import.BootMode = r.Stage, cmp.Or(r.BootMode, s.Import.BootMode)
+	}
+	if next.State == s.State && next.Progress == s.Progress && next.Message == s.Message && next.Begun == s.Begun && next.Import.Stage == s.Import.Stage {
+		return nil
+	}
+	return putSnapshot(tx, &next)
+}
+
+func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
+	if err := store.Snapshots.Put(tx, s); err != nil || s.State == model.SnapshotPending {
+		return err
+	}
+	return errors.Join(settleImages(tx, s), settleTasks(tx, s))
+}
+
+// handOver has another host make a volume's snapshots: it has the volume's file too, and its guest.
+func handOver(tx *store.Tx, v *model.Volume, host string) error {
+	if v.Host == host || !sameStorage(tx, v.Host, host) {
+		return nil
+	}
+	for _, s := range slices.Collect(store.Snapshots.By(tx, "volume", v.ID)) {
+		if s.State != model.SnapshotPending || s.Host != v.Host {
+			continue
+		}
+		next := *s
+		if next.Host = host; store.Hosts.Get(tx, host).Repository != s.Repository {
+			next.State, next.Message = model.SnapshotError, "its volume came to a host with another repository before it was made"
+		}
+		if err := putSnapshot(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// loseSnapshots ends what a host that goes was to do for snapshots: those that it was making fail, and
+// another one removes what was deleted.
+func loseSnapshots(tx *store.Tx, host string) error {
+	if err := loseTransfers(tx, host); err != nil {
+		return err
+	}
+	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+		next := *s
+		var err error
+		if other := reaches(tx, s.Repository, host); s.State == model.SnapshotPending && s.Upload.Patience > 0 && other != "" {
+			next.Host = other
+			err = store.Snapshots.Put(tx, &next)
+		} else if s.State == model.SnapshotPending {
+			next.State, next.Message = model.SnapshotError, "its host was lost before it was made"
+			err = putSnapshot(tx, &next)
+		} else if next.Host = reaches(tx, s.Repository, host); next.Host == "" {
+			err = store.Snapshots.Delete(tx, s.ID)
+		} else {
+			err = store.Snapshots.Put(tx, &next)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// reaches returns a host that is up and has a repository, besides one.
+func reaches(r store.Reader, repository, besides string) string {
+	for h := range store.Hosts.List(r) {
+		if h.Up && h.ID != besides && h.Repository == repository {
+			return h.ID
+		}
+	}
+	return ""
+}
+
+// onlyThere returns one of the snapshots that a host alone reaches, or nil.
+func onlyThere(r store.Reader, h *model.Host) *model.Snapshot {
+	if h.Repository == "" || reaches(r, h.Repository, h.ID) != "" {
+		return nil
+	}
+	for s := range store.Snapshots.List(r) {
+		if s.State == model.SnapshotCompleted && s.Repository == h.Repository {
+			return s
+		}
+	}
+	return nil
+}
+
+// The states of an image. One that is made of a snapshot is pending until that is completed.
+const (
+	ImagePending      = "pending"
+	ImageFailed       = "failed"
+	ImageAvailable    = "available"
+	ImageDeregistered = "deregistered"
+)
+
+// settleImages moves on the images that wait for a snapshot.
+func settleImages(tx *store.Tx, s *model.Snapshot) error {
+	for i := range store.Images.By(tx, "account", s.Account) {
+		if i.State != ImagePending || !slices.Contains(i.Snapshots(), s.ID) {
+			continue
+		}
+		next := *i
+		next.State = ImageAvailable
+		for _, id := range i.Snapshots() {
+			switch x := store.Snapshots.Get(tx, id); {
+			case x == nil:
+			case x.State == model.SnapshotError:
+				next.State = ImageFailed
+			case x.State == model.SnapshotPending && next.State != ImageFailed:
+				next.State = ImagePending
+			}
+		}
+		if next.State == ImagePending {
+			continue
+		}
+		if err := store.Images.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Followed reports whether a snapshot is being made that follows this one, or is a copy of it, or a volume has not all of it yet: it
+// stays whole until then.
+func Followed(r store.Reader, s *model.Snapshot) bool {
+	for range store.Volumes.By(r, "loading", s.ID) {
+		return true
+	}
+	for x := range store.Snapshots.By(r, "source", s.ID) {
+		if x.State == model.SnapshotPending {
+			return true
+		}
+	}
+	for x := range store.Snapshots.By(r, "line", s.Line) {
+		if x.Parent == s.ID && x.State == model.SnapshotPending {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,34 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// What an account blocks of sharing snapshots with all, in EC2's words.
+const (
+	SharingUnblocked  = "unblocked"
+	SharingBlockedAll = "block-all-sharing"
+)
+
+// SharingBlocked returns what an account blocks in a region.
+func SharingBlocked(r store.Reader, of model.Owned) string {
+	if a := store.Accounts.Get(r, of.Account); a != nil {
+		return cmp.Or(a.SnapshotSharing[of.Region], SharingUnblocked)
+	}
+	return SharingUnblocked
+}
+
+// MayUse reports whether an account may read a snapshot of a region, and make volumes and copies of it.
+func MayUse(r store.Reader, s *model.Snapshot, account, region string) bool {
+	if s.OwnedBy(account, region) {
+		return true
+	}
+	if s.Region != region || s.Bin.Holds() {
+		return false
+	}
+	return slices.Contains(s.Users, account) || s.Public && SharingBlocked(r, s.Owned) != SharingBlockedAll
+}

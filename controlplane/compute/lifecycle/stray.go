@@ -1,0 +1,66 @@
+package lifecycle
+
+import (
+	"reflect"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// KeepStray writes a stray guest as its host reports it. While it runs it holds room there,
+// however full the host is: it is there.
+func KeepStray(tx *store.Tx, s *model.Stray) error {
+	next, old := *s, store.Strays.Get(tx, s.ID)
+	next.Since = tx.Now()
+	if old != nil {
+		next.Since = old.Since
+	}
+	if old != nil && reflect.DeepEqual(*old, next) {
+		return nil
+	}
+	if err := strayRoom(tx, old, &next); err != nil {
+		return err
+	}
+	return store.Strays.Put(tx, &next)
+}
+
+// ForgetStray deletes a stray guest that is there no more, or no stray.
+func ForgetStray(tx *store.Tx, id string) error {
+	old := store.Strays.Get(tx, id)
+	if old == nil {
+		return nil
+	}
+	if err := strayRoom(tx, old, nil); err != nil {
+		return err
+	}
+	return store.Strays.Delete(tx, id)
+}
+
+// strayRoom changes what the host's usage has of a stray guest from one row to the next.
+func strayRoom(tx *store.Tx, old, next *model.Stray) error {
+	var host string
+	var boots, vcpus, memory int
+	count := func(s *model.Stray, sign int) {
+		if s == nil {
+			return
+		}
+		if host = s.Host; s.Holds() {
+			boots, vcpus, memory = boots+sign, vcpus+sign*s.VCPUs, memory+sign*s.MemoryMiB
+		}
+	}
+	count(old, -1)
+	count(next, 1)
+	if boots == 0 && vcpus == 0 && memory == 0 {
+		return nil
+	}
+	u := usage(tx, host)
+	u.Boots, u.VCPUs, u.MemoryMiB = u.Boots+boots, u.VCPUs+vcpus, u.MemoryMiB+memory
+	return change(tx, u)
+}
+
+// Superseded reports whether the state says that a stray guest is to be gone: its instance was
+// terminated, or runs as a later boot.
+func Superseded(r store.Reader, s *model.Stray) bool {
+	i := store.Instances.Get(r, s.Instance)
+	return i != nil && (i.Desired == model.WantTerminated || i.Epoch > s.Epoch)
+}

@@ -1,0 +1,74 @@
+package lifecycle
+
+import (
+	"net/netip"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// TestStrays: a guest that the state does not know holds its room and its addresses while it
+// runs, and once, however often it is reported; an instance of it holds them from there on.
+func TestStrays(t *testing.T) {
+	w := newWorld(t)
+	w.update(func(tx *store.Tx) error { return tx.Raise(2) })
+	small := netip.MustParsePrefix("192.0.2.0/30") // one address can be given out
+	public := netip.MustParseAddr("192.0.2.2")
+	s := &model.Stray{
+		ID: model.StrayID("host-1", "i"), Host: "host-1", Instance: "i", Epoch: 3, Phase: model.PhaseRunning, VCPUs: 2, MemoryMiB: 1024,
+		Owned: model.Owned{Account: "1", Region: "r"}, Addresses: []string{store.Key("subnet-1", "10.0.0.5")}, Public: []netip.Addr{public},
+	}
+	holds := func(boots, memory int, free bool) {
+		t.Helper()
+		u := usage(w.view(), "host-1")
+		var err error
+		w.update(func(tx *store.Tx) error { _, err = PickPublicAddress(tx, small); return nil })
+		if u.Boots != boots || u.MemoryMiB != memory || (err == nil) != free {
+			t.Errorf("%d boots with %d MiB, its address: %v", u.Boots, u.MemoryMiB, err)
+		}
+	}
+	for range 2 {
+		w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
+		holds(1, 1024, false)
+	}
+	ended := *s
+	ended.Phase = model.PhaseReleased
+	w.update(func(tx *store.Tx) error { return KeepStray(tx, &ended) })
+	holds(0, 0, false) // it may be adopted with its address still
+	w.update(func(tx *store.Tx) error { return KeepStray(tx, s) })
+
+	adoption := func() *Adoption {
+		return &Adoption{
+			Instance: model.Instance{ID: "i", Owned: s.Owned, Interfaces: []string{"eni"}, RootVolume: "vol", Desired: model.WantRunning, Epoch: 3},
+			Boot:     model.Boot{ID: "i/3", Instance: "i", Epoch: 3, Host: "host-1", VCPUs: 2, MemoryMiB: 1024, Phase: model.PhaseRunning},
+			Interfaces: []model.Interface{{ID: "eni", Owned: s.Owned, VPC: "vpc-1", Subnet: "subnet-1", MAC: "m", Instance: "i",
+				PrivateIP: netip.MustParseAddr("10.0.0.5"), PublicIP: public, Groups: []string{"sg-gone"}}},
+			Volume: model.Volume{ID: "vol", Host: "host-1", Instance: "i", State: model.VolumeInUse},
+		}
+	}
+	adopt := func(tx *store.Tx) error { _, err := Adopt(tx, s, adoption()); return err }
+	if err := w.try(adopt); err == nil {
+		t.Error("adopted without its account and its subnet")
+	}
+	holds(1, 1024, false)
+	w.update(func(tx *store.Tx) error {
+		return errorsOf(store.Accounts.Put(tx, &model.Account{ID: "1"}), store.Subnets.Put(tx, &model.Subnet{ID: "subnet-1", VPC: "vpc-1", Zone: "ra"}),
+			store.SecurityGroups.Put(tx, &model.SecurityGroup{ID: "sg-default", VPC: "vpc-1", Name: "default"}))
+	})
+	w.update(adopt)
+	holds(1, 1024, false)
+	w.wantState("i", "running")
+	if n := store.Interfaces.Get(w.view(), "eni"); n.PublicIP != public || len(n.Groups) != 1 || n.Groups[0] != "sg-default" {
+		t.Errorf("its interface: %+v", n)
+	}
+	if store.Strays.Get(w.view(), s.ID) != nil {
+		t.Error("it is a stray still")
+	}
+	w.reported("i", 3, model.PhaseReleased, model.EndPoweroff)
+	w.wantState("i", "stopped")
+	holds(0, 0, true)
+	if !Superseded(w.view(), &model.Stray{Instance: "i", Epoch: 2}) || Superseded(w.view(), s) {
+		t.Error("only what is older than the instance's boot is to go")
+	}
+}

@@ -1,0 +1,226 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// CreateVolume writes a new volume. It is available at once: an empty one has no host and no
+// file before its first guest.
+func CreateVolume(tx *store.Tx, v model.Volume) (*model.Volume, error) {
+	v.State, v.Created, v.Loading = model.VolumeAvailable, tx.Now(), loads(tx, &v)
+	return &v, store.Volumes.Put(tx, &v)
+}
+
+// loads reports whether a new volume needs its snapshot until its host says otherwise. What an image's file has does not come from
+// a repository.
+func loads(tx *store.Tx, v *model.Volume) bool {
+	return tx.Knows(3) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
+}
+
+// LaunchVolume writes a volume that is made with the first boot of its instance.
+func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
+	v.State, v.Created, v.Attached, v.Loading = model.VolumeCreating, tx.Now(), tx.Now(), loads(tx, &v)
+	if !root {
+		v.Attachment = ids.New(ids.VolumeAttach)
+	}
+	return store.Volumes.Put(tx, &v)
+}
+
+// DeleteVolume removes a volume that no instance has.
+func DeleteVolume(tx *store.Tx, v *model.Volume) error {
+	if v.Instance != "" || v.State == model.VolumeDeleting {
+		return nil
+	}
+	return discardVolume(tx, v)
+}
+
+// AttachVolume gives an instance a volume that is available. Where there is a guest it gets the
+// disk now; else the next one has it from its start. The caller has asked CanBring.
+func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device string) (*model.Volume, error) {
+	next := *v
+	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
+	next.Attachment, next.Attached, next.Arriving = ids.New(ids.VolumeAttach), tx.Now(), inGuest(tx, i.ID)
+	next.Fault = ""
+	if err := store.Volumes.Put(tx, &next); err != nil {
+		return nil, err
+	}
+	if !next.Arriving && i.RootVolume == "" && device == i.RootDevice {
+		rooted := *i
+		rooted.RootVolume = v.ID
+		return &next, store.Instances.Put(tx, &rooted)
+	}
+	if next.Arriving && IncomingMigration(tx, i.ID) == nil {
+		return &next, bringVolumes(tx, i.ID, Boot(tx, i).Host)
+	}
+	return &next, nil
+}
+
+// DetachVolume asks the guest for a disk, or takes it from an instance without one. Asked for
+// again, it can only become more urgent.
+func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
+	switch {
+	case v.Instance == "" || v.Leaving == model.LeaveForced || v.Leaving == model.LeaveAsked && !force:
+		return nil
+	case !inGuest(tx, v.Instance):
+		return volumeDetached(tx, v)
+	}
+	next := *v
+	next.Leaving = model.LeaveAsked
+	if force {
+		next.Leaving = model.LeaveForced
+	}
+	return store.Volumes.Put(tx, &next)
+}
+
+// volumeDetached ends a volume's attachment: no guest writes to it any more.
+func volumeDetached(tx *store.Tx, v *model.Volume) error {
+	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID {
+		next := *i
+		next.RootVolume = ""
+		if err := store.Instances.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	next := freeVolume(v)
+	changeDone(next, tx.Now())
+	return store.Volumes.Put(tx, next)
+}
+
+// freeVolume is a volume without its attachment.
+func freeVolume(v *model.Volume) *model.Volume {
+	next := *v
+	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
+	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots tell no more
+	next.Attachment, next.Arriving, next.Leaving = "", false, model.LeaveNot
+	return &next
+}
+
+// reportVolumeAttachment takes a host's word on the attachment of a disk.
+func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
+	switch {
+	case gone && v.Leaving != model.LeaveNot:
+		return volumeDetached(tx, v)
+	case !gone && v.Arriving:
+		next := *v
+		next.Arriving, next.Made, next.Fault = false, true, ""
+		return store.Volumes.Put(tx, &next)
+	}
+	return nil
+}
+
+// CanReach reports whether a volume's file is where guests of a host can have it, or can be made
+// there. Hosts with the same storage have the same files.
+func CanReach(r store.Reader, v *model.Volume, host string) bool {
+	return v.Host == "" || v.Host == host || !written(v) || sameStorage(r, v.Host, host)
+}
+
+// written reports whether a volume may have something on it.
+func written(v *model.Volume) bool { return v.Made || v.Attachment == "" && v.Instance != "" }
+
+// CanBring reports whether a volume can be had on a host, if need be after its file was copied
+// there.
+func CanBring(r store.Reader, v *model.Volume, host string) bool {
+	if CanReach(r, v, host) {
+		return true
+	}
+	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
+	return from != nil && to != nil && from.Up && from.Migration != "" && copiesVolumes(from) && copiesVolumes(to)
+}
+
+func copiesVolumes(h *model.Host) bool {
+	return h.Disks > 0 && !slices.Contains(h.Features, model.FeatureCeph)
+}
+
+func sameStorage(r store.Reader, one, other string) bool {
+	a, b := store.Hosts.Get(r, one), store.Hosts.Get(r, other)
+	return a != nil && b != nil && a.Storage != "" && a.Storage == b.Storage
+}
+
+// bringVolumes has an instance's volumes come to the host of its guest. One that is on its way
+// already arrives first: then this is called again.
+func bringVolumes(tx *store.Tx, instance, host string) error {
+	for _, v := range volumesOf(tx, instance) {
+		next := *v
+		switch {
+		case v.From != "" || v.State == model.VolumeDeleting:
+			continue
+		case CanReach(tx, v, host):
+			if next.Host = host; v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
+				next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // it may just have been made there
+			}
+			if err := handOver(tx, v, host); err != nil {
+				return err
+			}
+		case CanBring(tx, v, host):
+			next.From, next.Host, next.Moves = v.Host, host, v.Moves+1
+			next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host || sameStorage(tx, h, host) })
+		}
+		if err := putVolume(tx, v, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// HostsToStart returns on which hosts a stopped instance can start, those to be tried first coming
+// first: where all of its volumes are; where the largest is; and where all can be brought. Nil is any host.
+func HostsToStart(r store.Reader, i *model.Instance) [][]string {
+	var with []*model.Volume // that have a file
+	for _, v := range volumesOf(r, i.ID) {
+		if v.Host != "" && v.State != model.VolumeDeleting {
+			with = append(with, v)
+		}
+	}
+	if len(with) == 0 {
+		return [][]string{nil}
+	}
+	largest := slices.MaxFunc(with, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
+	root := store.Volumes.Get(r, i.RootVolume)
+	all, near, can := []string{}, []string{}, []string{}
+	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+		lacks := func(have func(store.Reader, *model.Volume, string) bool) bool {
+			return slices.ContainsFunc(with, func(v *model.Volume) bool { return !have(r, v, h.ID) })
+		}
+		if lacks(CanBring) || i.Hibernated() && root != nil && !CanReach(r, root, h.ID) { // its memory is beside its root
+			continue
+		}
+		can = append(can, h.ID)
+		if CanReach(r, largest, h.ID) {
+			near = append(near, h.ID)
+		}
+		if !lacks(CanReach) {
+			all = append(all, h.ID)
+		}
+	}
+	return [][]string{all, near, can}
+}
+
+// keepsVolumes reports whether a volume of an instance stays when that is terminated.
+func keepsVolumes(r store.Reader, instance string) bool {
+	for v := range store.Volumes.By(r, "instance", instance) {
+		if !v.DeleteOnTermination {
+			return true
+		}
+	}
+	return false
+}
+
+// changesDisks reports whether a guest is about to get or lose a disk.
+func changesDisks(r store.Reader, instance string) bool {
+	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Arriving || v.Leaving != model.LeaveNot })
+}
+
+// loadsVolume returns a volume of an instance that is not all on its host yet, or nil.
+func loadsVolume(r store.Reader, instance string) *model.Volume {
+	for v := range store.Volumes.By(r, "instance", instance) {
+		if v.Loading {
+			return v
+		}
+	}
+	return nil
+}

@@ -1,0 +1,68 @@
+package quota
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// The states of a request, as Service Quotas names them.
+const (
+	Pending  = "PENDING"
+	Approved = "APPROVED"
+	Denied   = "DENIED"
+)
+
+// keptRequests is how many of an account's requests of one quota are kept.
+const keptRequests = 20
+
+// Open returns an account's pending request of a quota, or nil.
+func Open(r store.Reader, account, region, name string) *model.QuotaRequest {
+	for row := range store.QuotaRequests.By(r, "quota", store.Key(account, region, name)) {
+		if row.Status == Pending {
+			return row
+		}
+	}
+	return nil
+}
+
+// Ask writes down a request, and forgets the oldest ones of the same quota.
+func Ask(tx *store.Tx, row *model.QuotaRequest) error {
+	all := slices.Collect(store.QuotaRequests.By(tx, "quota", store.Key(row.Account, row.Region, row.Name)))
+	slices.SortFunc(all, func(a, b *model.QuotaRequest) int { return a.Created.Compare(b.Created) })
+	for ; len(all) >= keptRequests; all = all[1:] {
+		if err := store.QuotaRequests.Delete(tx, all[0].ID); err != nil {
+			return err
+		}
+	}
+	return store.QuotaRequests.Put(tx, row)
+}
+
+// Answer ends a request. Granted, it is the account's quota from now on, which is never lowered
+// by that.
+func (l *Limits) Answer(tx *store.Tx, id string, grant bool) (*model.QuotaRequest, error) {
+	was := store.QuotaRequests.Get(tx, id)
+	if was == nil {
+		return nil, fmt.Errorf("there is no request %q: `mica quota requests` lists them", id)
+	}
+	if was.Status != Pending {
+		return nil, fmt.Errorf("the request %s is answered already: %s", id, was.Status)
+	}
+	next := *was
+	next.Status, next.Updated = Denied, tx.Now()
+	if grant {
+		next.Status = Approved
+		q := l.Named(next.Name)
+		if q == nil {
+			return nil, fmt.Errorf("the request %s is of %s, which is no quota any more", id, next.Name)
+		}
+		if next.Wanted > l.Of(tx, next.Account, next.Region, q) {
+			if err := Grant(tx, next.Account, next.Region, q, next.Wanted); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return &next, store.QuotaRequests.Put(tx, &next)
+}

@@ -1,0 +1,103 @@
+package reach
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Alike are instances that no rule, route or ACL of their network tells apart: what one reaches, all do.
+type Alike struct {
+	VPC       string
+	Subnet    string
+	Groups    []string // ids, sorted
+	Instances []string // ids
+}
+
+// AlikeIn groups the instances that an account has in a region, by their first interfaces. The largest groups come first.
+func AlikeIn(r store.Reader, account, region string) []Alike {
+	apart := dividers(r, account)
+	by := map[string]*Alike{}
+	for i := range store.Interfaces.By(r, "account", account) {
+		if i.Region != region || i.Instance == "" || i.DeviceIndex != 0 {
+			continue
+		}
+		groups := slices.Sorted(slices.Values(i.Groups))
+		key := []string{i.Subnet, strings.Join(groups, ","), "public"}
+		if !i.PublicIP.IsValid() {
+			key[2] = ""
+		}
+		if !i.SourceDestCheck {
+			key = append(key, "forwards")
+		}
+		for _, p := range apart[i.Subnet] {
+			if p.Contains(i.PrivateIP) {
+				key = append(key, p.String())
+			}
+		}
+		k := strings.Join(key, " ")
+		if by[k] == nil {
+			by[k] = &Alike{VPC: i.VPC, Subnet: i.Subnet, Groups: groups}
+		}
+		by[k].Instances = append(by[k].Instances, i.Instance)
+	}
+	out := make([]Alike, 0, len(by))
+	for _, a := range by {
+		slices.Sort(a.Instances)
+		out = append(out, *a)
+	}
+	slices.SortFunc(out, func(x, y Alike) int {
+		if d := len(y.Instances) - len(x.Instances); d != 0 {
+			return d
+		}
+		return strings.Compare(x.Instances[0], y.Instances[0])
+	})
+	return out
+}
+
+// dividers are the blocks of an account's rules that hold some addresses of a subnet and not all.
+func dividers(r store.Reader, account string) map[string][]netip.Prefix {
+	named := map[netip.Prefix]bool{}
+	for rule := range store.SecurityRules.By(r, "account", account) {
+		named[rule.CIDR] = true
+	}
+	for acl := range store.NetworkACLs.By(r, "account", account) {
+		for _, e := range acl.Entries {
+			named[e.CIDR] = true
+		}
+	}
+	for table := range store.RouteTables.By(r, "account", account) {
+		for _, x := range table.Routes {
+			named[x.Destination] = true
+		}
+	}
+	for list := range store.PrefixLists.By(r, "account", account) {
+		for _, e := range list.Entries {
+			named[e.CIDR] = true
+		}
+	}
+	out := map[string][]netip.Prefix{}
+	for subnet := range store.Subnets.By(r, "account", account) {
+		for p := range named {
+			if p.IsValid() && p.Bits() > subnet.CIDR.Bits() && subnet.CIDR.Contains(p.Addr()) {
+				out[subnet.ID] = append(out[subnet.ID], p)
+			}
+		}
+		slices.SortFunc(out[subnet.ID], func(x, y netip.Prefix) int { return strings.Compare(x.String(), y.String()) })
+	}
+	return out
+}
+
+// Code says why a walk did not arrive; empty if it did.
+func Code(of model.Reachability) string {
+	switch {
+	case of.Found:
+		return ""
+	case len(of.Obstacles) == 0:
+		return "NO_PATH"
+	}
+	return of.Obstacles[0].Code
+}

@@ -1,0 +1,17 @@
+package scheduler
+
+// Processor is what a guest's saved memory depends on: a guest cannot continue on other hardware than it has detected.
+// An empty field matches every host.
+type Processor struct {
+	Accel string // kvm, tcg or sim
+	Model string // as Host.CPU
+}
+
+// matches reports whether a host has the processor. A host that has not reported its model checks the model itself.
+func (p Processor) matches(h *Host) bool {
+	return (p.Accel == "" || p.Accel == h.Accel) && (p.Model == "" || h.CPU == "" || p.Model == h.CPU)
+}
+
+// NoProcessor reports whether a request was refused because the available hosts have another processor, and not because
+// they are full.
+func (e Explanation) NoProcessor() bool { return e.refusedFor(noProcessor) }

@@ -1,0 +1,92 @@
+package alarm
+
+import (
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+const (
+	keepHistory = 30 * 24 * time.Hour
+	maxHistory  = 200 // entries of one alarm: the newest stay
+	maxData     = 4095
+)
+
+// note writes something down in an alarm's history, and forgets what is too old.
+func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
+	if !tx.Knows(4) {
+		return nil
+	}
+	b, err := json.Marshal(data)
+	if err != nil {
+		return err
+	}
+	if len(b) > maxData {
+		b = []byte("{}")
+	}
+	owner, name := store.Key(a.Account, a.Region), ID(a.Owned, a.Name)
+	var old []string
+	for h := range store.AlarmHistory.From(tx, owner) {
+		if h.Owned != a.Owned || tx.Now().Sub(h.At) < keepHistory || len(old) == 10 {
+			break
+		}
+		old = append(old, h.ID)
+	}
+	if len(old) == 0 && store.AlarmHistory.Count(tx, "alarm", name) >= maxHistory {
+		old = append(old, store.AlarmHistory.First(tx, "alarm", name).ID)
+	}
+	for _, id := range old {
+		if err := store.AlarmHistory.Delete(tx, id); err != nil {
+			return err
+		}
+	}
+	row := &model.AlarmHistory{Owned: a.Owned, Alarm: a.Name, Composite: a.Rule != "", At: tx.Now(), Kind: kind, Summary: clip(summary, 255), Data: string(b)}
+	for n := 0; ; n++ {
+		row.ID = store.Key(owner, store.Due(tx.Now()), fmt.Sprintf("%06d", n))
+		if store.AlarmHistory.Get(tx, row.ID) == nil {
+			return store.AlarmHistory.Put(tx, row)
+		}
+	}
+}
+
+func clip(s string, n int) string {
+	if r := []rune(s); len(r) > n {
+		return string(r[:n-3]) + "..."
+	}
+	return s
+}
+
+func configured(a *model.Alarm, kind string) any {
+	return map[string]any{"version": "1.0", "type": kind}
+}
+
+// state is one as the history has it.
+func state(a *model.Alarm) any {
+	out := map[string]any{"stateValue": a.State, "stateReason": a.Reason}
+	if json.Valid([]byte(a.ReasonData)) {
+		out["stateReasonData"] = json.RawMessage(a.ReasonData)
+	}
+	return out
+}
+
+func turned(was, is *model.Alarm) any {
+	return map[string]any{"version": "1.0", "oldState": state(was), "newState": state(is)}
+}
+
+func acted(arn string, err error) string {
+	if err != nil {
+		return "Failed to execute action " + arn + ". Received error: \"" + err.Error() + "\""
+	}
+	return "Successfully executed action " + arn
+}
+
+func actionData(a *model.Alarm, arn string, err error) any {
+	out := map[string]any{"actionState": "Succeeded", "notificationResource": arn, "stateUpdateTimestamp": a.Updated.UnixMilli()}
+	if err != nil {
+		out["actionState"], out["error"] = "Failed", err.Error()
+	}
+	return out
+}

@@ -1,0 +1,125 @@
+// Package eventbus brings events to the targets of EventBridge's rules, at least once: what happened
+// is written down in the very transaction that made it so, and stays until each target has it. A new
+// leader goes on where the one before ended.
+package eventbus
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/hex"
+	"encoding/json"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// DB is a store whose updates leave events behind. All who change instances, volumes and snapshots
+// must use it.
+type DB struct {
+	store.DB
+
+	mu    sync.Mutex
+	watch map[chan []*model.Event]bool
+	wake  chan struct{}
+
+	failures failures
+}
+
+// Wrap returns a DB over another.
+func Wrap(db store.DB) *DB {
+	return &DB{DB: db, watch: map[chan []*model.Event]bool{}, wake: make(chan struct{}, 1)}
+}
+
+// Update implements store.DB.
+func (d *DB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
+	var all []*model.Event
+	err := d.DB.Update(ctx, m, func(tx *store.Tx) error {
+		if err := fn(tx); err != nil {
+			return err
+		}
+		all = happened(tx)
+		return Keep(tx, all...)
+	})
+	if err == nil && len(all) > 0 {
+		d.tell(all)
+	}
+	return err
+}
+
+// Keep writes events down for the rules of their accounts, if there are any.
+func Keep(tx *store.Tx, all ...*model.Event) error {
+	for _, e := range all {
+		if !store.EventRules.Has(tx, "listens", store.Key(e.Account, e.Region)) {
+			continue
+		}
+		if err := store.Events.Put(tx, e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (d *DB) tell(all []*model.Event) {
+	select {
+	case d.wake <- struct{}{}:
+	default:
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for w := range d.watch {
+		select {
+		case w <- all:
+		default: // it is too slow, and misses some
+		}
+	}
+}
+
+// Watch returns what happens on this server from now on, until stop is called.
+func (d *DB) Watch() (events <-chan []*model.Event, stop func()) {
+	w := make(chan []*model.Event, 1000)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.watch[w] = true
+	return w, func() {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		delete(d.watch, w)
+	}
+}
+
+// New returns an event with an id of its own, that sorts by time.
+func New(owned model.Owned, at time.Time, source, kind string, resources []string, detail any) *model.Event {
+	b, _ := json.Marshal(detail) // of texts alone, or JSON already
+	var id [16]byte
+	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
+	h := hex.EncodeToString(id[:])
+	return &model.Event{
+		ID: store.Due(at) + " " + h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:], Owned: owned, Time: at,
+		Source: source, DetailType: kind, Resources: resources, Detail: string(b),
+	}
+}
+
+// PublicID is the id that clients see of an event.
+func PublicID(e *model.Event) string { return e.ID[len(e.ID)-36:] }
+
+// JSON is an event as rules and targets see it (EventBridge user guide, "Event structure").
+func JSON(e *model.Event) []byte {
+	resources := e.Resources
+	if resources == nil {
+		resources = []string{}
+	}
+	b, _ := json.Marshal(struct {
+		Version    string          `json:"version"`
+		ID         string          `json:"id"`
+		DetailType string          `json:"detail-type"`
+		Source     string          `json:"source"`
+		Account    string          `json:"account"`
+		Time       string          `json:"time"`
+		Region     string          `json:"region"`
+		Resources  []string        `json:"resources"`
+		Detail     json.RawMessage `json:"detail"`
+	}{"0", PublicID(e), e.DetailType, e.Source, e.Account, e.Time.UTC().Format("2006-01-02T15:04:05Z"), e.Region, resources, json.RawMessage(e.Detail)})
+	return b
+}

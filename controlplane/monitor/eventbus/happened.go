@@ -1,0 +1,128 @@
+package eventbus
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// happened returns the events of a transaction: what EC2 says of instances, volumes and snapshots
+// (EC2 user guide, "Automate Amazon EC2 using EventBridge"; EBS user guide, "EventBridge for EBS"), and CloudWatch of alarms.
+func happened(tx *store.Tx) (out []*model.Event) {
+	was := map[string]*model.Instance{} // by id, as they were before; nil for new ones
+	boots := map[string]*model.Boot{}
+	for _, c := range tx.Changes() {
+		switch after := c.After.(type) {
+		case *model.Instance:
+			was[c.ID], _ = c.Before.(*model.Instance)
+			out = append(out, ofSpot(tx.Now(), was[c.ID], after)...)
+		case *model.Boot:
+			boots[c.ID], _ = c.Before.(*model.Boot)
+			if _, known := was[after.Instance]; !known {
+				was[after.Instance] = store.Instances.Get(tx, after.Instance)
+			}
+		case *model.Volume:
+			before, _ := c.Before.(*model.Volume)
+			out = append(out, ofVolume(tx.Now(), before, after)...)
+		case *model.Snapshot:
+			before, _ := c.Before.(*model.Snapshot)
+			out = append(out, ofSnapshot(tx.Now(), before, after)...)
+		case *model.BackupPlan:
+			before, _ := c.Before.(*model.BackupPlan)
+			out = append(out, ofBackups(tx.Now(), before, after)...)
+		case *model.Alarm:
+			if before, _ := c.Before.(*model.Alarm); before != nil && before.State != after.State {
+				out = append(out, ofAlarm(tx.Now(), before, after))
+			}
+		case nil:
+			if before, ok := c.Before.(*model.Volume); ok && before.State == model.VolumeDeleting {
+				out = append(out, volumeEvent(tx.Now(), before, "deleteVolume", "deleted"))
+			}
+		}
+	}
+	return append(out, ofInstances(tx, was, boots)...)
+}
+
+// ofInstances compares the states of instances before and after. The boots are those that were
+// written, as they were.
+func ofInstances(tx *store.Tx, was map[string]*model.Instance, boots map[string]*model.Boot) (out []*model.Event) {
+	for id, before := range was {
+		i := store.Instances.Get(tx, id)
+		if i == nil {
+			continue // it was forgotten long after its end
+		}
+		now := model.StateOf(i, store.Boots.Get(tx, model.BootID(id, i.Epoch)))
+		if before != nil {
+			key := model.BootID(id, before.Epoch)
+			b, written := boots[key]
+			if !written {
+				b = store.Boots.Get(tx, key)
+			}
+			if model.StateOf(before, b) == now {
+				continue
+			}
+		}
+		out = append(out, New(i.Owned, tx.Now(), "aws.ec2", "EC2 Instance State-change Notification", []string{i.ARN()}, map[string]string{"instance-id": id, "state": now.Name}))
+	}
+	return out
+}
+
+func ofVolume(at time.Time, before, after *model.Volume) []*model.Event {
+	ready := func(v *model.Volume) bool {
+		return v != nil && (v.State == model.VolumeAvailable || v.State == model.VolumeInUse)
+	}
+	switch {
+	case !ready(before) && ready(after):
+		return []*model.Event{volumeEvent(at, after, "createVolume", "available")}
+	case before != nil && before.Change.Running() && !after.Change.Running():
+		return []*model.Event{volumeEvent(at, after, "modifyVolume", "completed")}
+	}
+	return nil
+}
+
+func volumeEvent(at time.Time, v *model.Volume, event, result string) *model.Event {
+	return New(v.Owned, at, "aws.ec2", "EBS Volume Notification", []string{"arn:aws:ec2:" + v.Region + ":" + v.Account + ":volume/" + v.ID},
+		map[string]string{"event": event, "result": result, "cause": "", "request-id": ""})
+}
+
+func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
+	if before == nil || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
+		return nil
+	}
+	arn := "arn:aws:ec2::" + after.Region + ":snapshot/" + after.ID
+	detail := map[string]string{
+		"event": "createSnapshot", "result": "succeeded", "cause": "", "request-id": "", "snapshot_id": arn, "source": "arn:aws:ec2::" + after.Region + ":volume/" + after.Volume,
+		"startTime": after.Created.UTC().Format(time.RFC3339), "endTime": at.UTC().Format(time.RFC3339),
+	}
+	if after.Copied {
+		detail["event"], detail["source"] = "copySnapshot", "arn:aws:ec2::"+after.Region+":snapshot/"+after.Parent
+	}
+	if after.State == model.SnapshotError {
+		detail["result"], detail["cause"] = "failed", after.Message
+	}
+	return []*model.Event{New(after.Owned, at, "aws.ec2", "EBS Snapshot Notification", []string{arn}, detail)}
+}
+
+func ofSpot(now time.Time, before, i *model.Instance) (out []*model.Event) {
+	if before != nil && before.Spot.AtRisk.IsZero() && !i.Spot.AtRisk.IsZero() {
+		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Instance Rebalance Recommendation", []string{i.ARN()}, map[string]string{"instance-id": i.ID}))
+	}
+	if before != nil && before.Spot.Ends.IsZero() && !i.Spot.Ends.IsZero() {
+		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Spot Instance Interruption Warning", []string{i.ARN()}, map[string]string{"instance-id": i.ID, "instance-action": i.Spot.Action}))
+	}
+	return out
+}
+
+// ofBackups tells the operator's account when the problems of backups change.
+func ofBackups(now time.Time, before, after *model.BackupPlan) []*model.Event {
+	if before == nil || slices.Equal(before.Problems, after.Problems) {
+		return nil
+	}
+	detail := map[string]any{"state": "ok", "place": after.Place, "problems": []string{}}
+	if len(after.Problems) > 0 {
+		detail["state"], detail["problems"] = "failing", after.Problems
+	}
+	return []*model.Event{New(after.Owned, now, "mica.backup", "Backup State Change", nil, detail)}
+}

@@ -1,0 +1,123 @@
+package eventbus
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// shape is what a target gets of an event.
+func shape(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
+	switch {
+	case t.Input != "":
+		return []byte(t.Input), nil
+	case t.InputPath != "":
+		v, err := at(event, t.InputPath)
+		if err != nil {
+			return nil, err
+		}
+		return json.Marshal(v)
+	case t.Template != "":
+		return transform(r, t, event)
+	}
+	return event, nil
+}
+
+var (
+	stepForm = regexp.MustCompile(`^(?:\.([A-Za-z0-9_-]+)|\[(\d{1,6})\]|\['([^']+)'\])`)
+	variable = regexp.MustCompile(`<[A-Za-z0-9_.-]+>`)
+)
+
+// CheckPath reports what is wrong with a path such as $.detail.state.
+func CheckPath(path string) error {
+	_, err := at([]byte("{}"), path)
+	return err
+}
+
+// at returns the part of an event that a path names; nil if it is not there.
+func at(event []byte, path string) (any, error) {
+	rest, ok := strings.CutPrefix(path, "$")
+	if !ok {
+		return nil, fmt.Errorf("%q is no path: it begins with $, as $.detail.state", path)
+	}
+	d := json.NewDecoder(bytes.NewReader(event))
+	d.UseNumber()
+	var v any
+	if err := d.Decode(&v); err != nil {
+		return nil, err
+	}
+	for rest != "" {
+		m := stepForm.FindStringSubmatch(rest)
+		if m == nil {
+			return nil, fmt.Errorf("%q is no path that is understood here: $.detail.state and $.resources[0] are", path)
+		}
+		rest = rest[len(m[0]):]
+		if m[2] != "" {
+			n, _ := strconv.Atoi(m[2])
+			list, _ := v.([]any)
+			if v = nil; n < len(list) {
+				v = list[n]
+			}
+			continue
+		}
+		o, _ := v.(map[string]any)
+		v = o[m[1]+m[3]]
+	}
+	return v, nil
+}
+
+// transform fills a template. Within a string of it a text is put as it is, elsewhere as JSON.
+func transform(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
+	values := map[string]any{"aws.events.rule-arn": RuleARN(r), "aws.events.rule-name": r.Name, "aws.events.event": json.RawMessage(event), "aws.events.event.json": json.RawMessage(event)}
+	for name, path := range t.Paths {
+		v, err := at(event, path)
+		if err != nil {
+			return nil, err
+		}
+		values[name] = v
+	}
+	if v, err := at(event, "$.time"); err == nil {
+		values["aws.events.event.ingestion-time"] = v
+	}
+	var out bytes.Buffer
+	inText := false
+	for s := t.Template; s != ""; {
+		if where := variable.FindStringIndex(s); where != nil && where[0] == 0 {
+			if v, ok := values[s[1:where[1]-1]]; ok {
+				b, err := json.Marshal(v)
+				if err != nil {
+					return nil, err
+				}
+				if _, isText := v.(string); inText && isText {
+					b = b[1 : len(b)-1]
+				} else if inText {
+					b, _ = json.Marshal(string(b)) // a string always has a form
+					b = b[1 : len(b)-1]
+				}
+				out.Write(b)
+				s = s[where[1]:]
+				continue
+			}
+		}
+		if s[0] == '\\' && len(s) > 1 {
+			out.WriteString(s[:2])
+			s = s[2:]
+			continue
+		}
+		if s[0] == '"' {
+			inText = !inText
+		}
+		out.WriteByte(s[0])
+		s = s[1:]
+	}
+	if out.Len() > 256<<10 {
+		return nil, errors.New("what the template makes is larger than 256 KiB")
+	}
+	return out.Bytes(), nil
+}

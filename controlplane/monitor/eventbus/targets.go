@@ -1,0 +1,201 @@
+package eventbus
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/internet"
+)
+
+// ErrFinal says that another try would fail as well.
+var ErrFinal = errors.New("permanent failure")
+
+// final marks an error as ErrFinal.
+func final(err error) error { return fmt.Errorf("%w: %w", err, ErrFinal) }
+
+// Targets are what events can be sent to.
+type Targets struct {
+	// Operator is the account that may use commands and files: those are of the servers.
+	Operator string
+	Commands map[string]string // what each name runs
+	Dir      string            // of files
+	// Reach has networks that webhooks may be in besides the internet.
+	Reach []netip.Prefix
+	// Mail sends what topics have for addresses; nil without a mail server.
+	Mail *Mailer
+
+	once   sync.Once
+	client *http.Client
+	files  sync.Mutex
+}
+
+const (
+	commandARN = "arn:aws:mica:::command/"
+	fileARN    = "arn:aws:mica:::file/"
+	webhookARN = "arn:aws:mica:::webhook/"
+
+	// patience is how long a target may take.
+	patience = 20 * time.Second
+	// maxFile is how large a file of events grows before it takes the place of the one before.
+	maxFile = 64 << 20
+)
+
+var fileName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
+
+// Check reports why an account cannot have a target; nil says that it can.
+func (t *Targets) Check(account, arn string) error {
+	if name, ok := strings.CutPrefix(arn, commandARN); ok {
+		if t.Commands[name] == "" || account != t.Operator {
+			return fmt.Errorf("there is no command %q for this account: the operator lists them with --event-command NAME=PROGRAM", name)
+		}
+		return nil
+	}
+	if name, ok := strings.CutPrefix(arn, fileARN); ok {
+		if !fileName.MatchString(name) || account != t.Operator {
+			return fmt.Errorf("%q is no file for this account: the operator's account alone has files, whose names are letters, digits, dots, underscores and hyphens", name)
+		}
+		return nil
+	}
+	if parts := strings.Split(arn, ":"); len(parts) == 6 && strings.HasPrefix(arn, topicARN) {
+		if !IsTopicOf(model.Owned{Account: account, Region: parts[3]}, arn) {
+			return errors.New("a topic must be the account's own")
+		}
+		return nil
+	}
+	return CheckWebhook(arn)
+}
+
+// CheckWebhook reports why a text is neither a webhook's URL nor its ARN.
+func CheckWebhook(arn string) error {
+	_, err := webhook(arn)
+	return err
+}
+
+// Post sends a JSON document to a webhook, once.
+func (t *Targets) Post(ctx context.Context, webhook string, document []byte) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	return t.post(ctx, &model.EventTarget{ARN: webhook}, document)
+}
+
+func webhook(arn string) (*url.URL, error) {
+	u, err := url.Parse(strings.TrimPrefix(arn, webhookARN))
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil {
+		return nil, errors.New("a target is a URL (https://HOST/PATH, or " + webhookARN + "https://HOST/PATH), " + commandARN + "NAME or " + fileARN + "NAME")
+	}
+	return u, nil
+}
+
+// Send brings an event to a target.
+func (t *Targets) Send(ctx context.Context, r *model.EventRule, to *model.EventTarget, event []byte) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	if err := t.Check(r.Account, to.ARN); err != nil {
+		return final(err)
+	}
+	body, err := shape(r, to, event)
+	if err != nil {
+		return final(err)
+	}
+	if name, ok := strings.CutPrefix(to.ARN, commandARN); ok {
+		return t.run(ctx, t.Commands[name], r, body)
+	}
+	if name, ok := strings.CutPrefix(to.ARN, fileARN); ok {
+		return t.append(filepath.Join(t.Dir, name), body)
+	}
+	return t.post(ctx, to, body)
+}
+
+func (t *Targets) run(ctx context.Context, program string, r *model.EventRule, body []byte) error {
+	cmd := exec.CommandContext(ctx, program)
+	cmd.Stdin, cmd.Env, cmd.WaitDelay = bytes.NewReader(body), append(os.Environ(), "MICA_EVENT_RULE="+r.Name), time.Second
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("%s: %w: %s", program, err, out[:min(len(out), 500)])
+	}
+	return nil
+}
+
+func (t *Targets) append(path string, body []byte) error {
+	t.files.Lock()
+	defer t.files.Unlock()
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		return err
+	}
+	if info, err := os.Stat(path); err == nil && info.Size() > maxFile {
+		if err := os.Rename(path, path+".1"); err != nil {
+			return err
+		}
+	}
+	f, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(append(bytes.ReplaceAll(body, []byte("\n"), []byte(" ")), '\n'))
+	return errors.Join(err, f.Close())
+}
+
+func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) error {
+	u, err := webhook(to.ARN)
+	if err != nil {
+		return final(err)
+	}
+	q := u.Query()
+	for k, v := range to.Query {
+		q.Set(k, v)
+	}
+	u.RawQuery = q.Encode()
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, u.String(), bytes.NewReader(body))
+	if err != nil {
+		return final(err)
+	}
+	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("User-Agent", "Mica-Events")
+	for k, v := range to.Headers {
+		req.Header.Set(k, v)
+	}
+	resp, err := t.http().Do(req)
+	if e, ok := errors.AsType[*url.Error](err); ok { // it has the URL, with any token in it
+		return fmt.Errorf("%s: %w", u.Host, e.Err)
+	} else if err != nil {
+		return err
+	}
+	defer resp.Body.Close()
+	_, _ = io.CopyN(io.Discard, resp.Body, 64<<10) // so that the connection can be used again
+	switch {
+	case resp.StatusCode < 300:
+		return nil
+	case resp.StatusCode/100 == 5, resp.StatusCode == http.StatusTooManyRequests, resp.StatusCode == http.StatusRequestTimeout:
+		return fmt.Errorf("%s answers %s", u.Host, resp.Status)
+	}
+	return fmt.Errorf("%s answers %s: %w", u.Host, resp.Status, ErrFinal)
+}
+
+// http is the client of webhooks. Accounts say where they are, and servers reach more than accounts
+// may: each address is checked when it is known, and no redirect is followed.
+func (t *Targets) http() *http.Client {
+	t.once.Do(func() {
+		dialer := internet.Dialer(t.Reach, func(address string) error {
+			return fmt.Errorf("events are not sent to %s: the operator allows networks with --event-reach: %w", address, ErrFinal)
+		})
+		t.client = &http.Client{
+			Transport:     &http.Transport{DialContext: dialer.DialContext, MaxIdleConns: 100, IdleConnTimeout: time.Minute, ForceAttemptHTTP2: true},
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		}
+	})
+	return t.client
+}

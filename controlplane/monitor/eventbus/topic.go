@@ -1,0 +1,145 @@
+package eventbus
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// Message is what subscriptions get, with the names that SNS has for its members.
+type Message struct {
+	Type              string
+	MessageID         string `json:"MessageId"`
+	TopicARN          string `json:"TopicArn"`
+	Subject           string `json:",omitempty"`
+	Message           string
+	Timestamp         string
+	MessageAttributes map[string]Attribute `json:",omitempty"`
+}
+
+// Attribute is something that the publisher says about a message.
+type Attribute struct{ Type, Value string }
+
+const (
+	notification = "Notification"
+	confirmation = "SubscriptionConfirmation"
+	topicARN     = "arn:aws:sns:"
+)
+
+// Errors of Publish, after which nothing was written.
+var (
+	ErrNoTopic = errors.New("the topic does not exist")
+	ErrBacklog = fmt.Errorf("%d messages and events of the account wait for their endpoints already", maxUnsent)
+)
+
+// IsTopicOf reports whether an ARN has the form of one of an account's topics in a region.
+func IsTopicOf(owner model.Owned, arn string) bool {
+	name, ok := strings.CutPrefix(arn, topicARN+owner.Region+":"+owner.Account+":")
+	return ok && name != "" && len(name) <= 256 && !strings.Contains(name, ":")
+}
+
+// Publish has the confirmed subscriptions of one of the owner's topics get a message, and returns its id. texts has what
+// some protocols get instead of m.Message.
+func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string) (id string, err error) {
+	if t := store.Topics.Get(tx, m.TopicARN); t == nil || t.Owned != owner {
+		return "", ErrNoTopic
+	}
+	if store.Deliveries.Count(tx, "account", owner.Account) >= maxUnsent {
+		return "", ErrBacklog
+	}
+	m.Type, m.MessageID = notification, ids.UUID()
+	for s := range store.Subscriptions.By(tx, "topic", m.TopicARN) {
+		its := m
+		if text, ok := texts[s.Protocol]; ok {
+			its.Message = text
+		}
+		if s.Confirmed {
+			err = errors.Join(err, enqueue(tx, s, its))
+		}
+	}
+	return m.MessageID, err
+}
+
+// Notify publishes a value as JSON. It is for what a service reports by itself, which a missing topic or a backlog must not stop.
+func Notify(tx *store.Tx, owner model.Owned, topic, subject string, value any) error {
+	text, err := json.Marshal(value)
+	if err == nil {
+		_, err = Publish(tx, owner, Message{TopicARN: topic, Subject: subject, Message: string(text)}, nil)
+	}
+	if errors.Is(err, ErrNoTopic) || errors.Is(err, ErrBacklog) {
+		return nil
+	}
+	return err
+}
+
+// AskToConfirm has a new subscription's token mailed to its address.
+func AskToConfirm(tx *store.Tx, s *model.Subscription) error {
+	if store.Deliveries.Count(tx, "account", s.Account) >= maxUnsent {
+		return ErrBacklog
+	}
+	return enqueue(tx, s, Message{Type: confirmation, MessageID: ids.UUID(), TopicARN: s.Topic})
+}
+
+func enqueue(tx *store.Tx, s *model.Subscription, m Message) error {
+	m.Timestamp = tx.Now().UTC().Format("2006-01-02T15:04:05.000Z")
+	text, err := json.Marshal(m)
+	if err != nil {
+		return err
+	}
+	return store.Deliveries.Put(tx, &model.Delivery{ID: store.Key(m.MessageID, s.ID), Owned: s.Owned, Rule: s.ID, Target: s.Protocol, Event: string(text), Made: tx.Now(), Next: tx.Now()})
+}
+
+// Post has a webhook get a JSON document. An error means that nothing was written.
+func Post(tx *store.Tx, owner model.Owned, webhook string, document []byte) error {
+	if store.Deliveries.Count(tx, "account", owner.Account) >= maxUnsent {
+		return ErrBacklog
+	}
+	return store.Deliveries.Put(tx, &model.Delivery{ID: ids.UUID(), Owned: owner, Target: webhook, Event: string(document), Made: tx.Now(), Next: tx.Now()})
+}
+
+// messageTries is how messages of topics, and what is posted without a rule, are tried again: for a day.
+var messageTries = model.EventTarget{Retries: 200, MaxAge: 24 * time.Hour}
+
+// toSubscriber sends a message by the subscription's protocol.
+func (t *Targets) toSubscriber(ctx context.Context, s *model.Subscription, text string) error {
+	var m Message
+	if err := json.Unmarshal([]byte(text), &m); err != nil {
+		return final(err)
+	}
+	if store.Closed(s.Endpoint) {
+		return errors.New("the key that sealed the endpoint is not here")
+	}
+	switch {
+	case m.Type == confirmation:
+		return t.Mail.Send(ctx, s.Endpoint, "Confirm your subscription", fmt.Sprintf("This address was subscribed to the topic\n%s\n\nIf you want its messages, run this, or pass it on to who subscribed you:\n\n"+
+			"aws sns confirm-subscription --region %s --topic-arn %[1]s --token %[3]s\n\nOtherwise ignore this mail.\n", s.Topic, s.Region, s.Token))
+	case s.Protocol == "email":
+		return t.Mail.Send(ctx, s.Endpoint, m.Subject, m.Message+"\n\n-- \nSubscription: "+s.ID+"\n")
+	case s.Protocol == "email-json":
+		return t.Mail.Send(ctx, s.Endpoint, m.Subject, text)
+	}
+	u, err := url.Parse(s.Endpoint)
+	if err != nil {
+		return ErrFinal // the error would have the URL in it
+	}
+	headers := map[string]string{
+		"Content-Type": "text/plain; charset=UTF-8", "x-amz-sns-message-type": m.Type, "x-amz-sns-message-id": m.MessageID, "x-amz-sns-topic-arn": s.Topic, "x-amz-sns-subscription-arn": s.ID,
+	}
+	if u.User != nil {
+		password, _ := u.User.Password()
+		headers["Authorization"], u.User = "Basic "+base64.StdEncoding.EncodeToString([]byte(u.User.Username()+":"+password)), nil
+	}
+	if s.Raw {
+		text, headers["x-amz-sns-rawdelivery"] = m.Message, "true"
+	}
+	return t.post(ctx, &model.EventTarget{ARN: u.String(), Headers: headers}, []byte(text))
+}

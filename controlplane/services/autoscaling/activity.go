@@ -1,0 +1,134 @@
+package autoscaling
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"iter"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+const (
+	// shownFor is how long activities are kept, as AWS keeps them; of a group the newest mostActivities at most.
+	shownFor       = 6 * 7 * 24 * time.Hour
+	mostActivities = 500
+)
+
+// begin makes an activity that is about an instance.
+func begin(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what, cause string) *model.ScalingActivity {
+	details := map[string]string{"Availability Zone": m.Zone}
+	if i := store.Instances.Get(tx, m.ID); i != nil {
+		details["Subnet ID"] = i.SubnetID
+	}
+	text, _ := json.Marshal(details) // of texts, it can't fail
+	return &model.ScalingActivity{
+		ID: ids.UUID(), Owned: g.Owned, Group: g.ID, GroupName: g.Name, Instance: m.ID, What: what, Cause: cause, Details: string(text), Began: tx.Now(),
+	}
+}
+
+// finish ends an activity; failure is empty if all went well.
+func finish(tx *store.Tx, id, failure string) error {
+	a := store.ScalingActivities.Get(tx, id)
+	if a == nil || !a.Ended.IsZero() {
+		return nil
+	}
+	next := *a
+	next.Ended, next.Failure = tx.Now(), failure
+	return store.ScalingActivities.Put(tx, &next)
+}
+
+func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitiesType) (*autoscaling.ActivitiesType, error) {
+	var all iter.Seq[*model.ScalingActivity]
+	switch {
+	case in.AutoScalingGroupName == nil:
+		all = store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
+	default:
+		g, err := groupNamed(c, *in.AutoScalingGroupName)
+		if err == nil {
+			all = store.ScalingActivities.By(c, "group", g.ID)
+		} else if !val(in.IncludeDeletedGroups) {
+			return nil, err
+		} else {
+			all = store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
+		}
+	}
+	var rows []*model.ScalingActivity
+	for a := range all {
+		gone := store.ScalingGroups.Get(c, a.Group) == nil
+		if (len(in.ActivityIds) == 0 || slices.Contains(in.ActivityIds, a.ID)) && (!gone || val(in.IncludeDeletedGroups)) && (in.AutoScalingGroupName == nil || a.GroupName == *in.AutoScalingGroupName) {
+			rows = append(rows, a)
+		}
+	}
+	// Those that go on come first, then the newest.
+	place := func(a *model.ScalingActivity) string {
+		return fmt.Sprintf("%t %020d %s", !a.Ended.IsZero(), math.MaxInt64-a.Began.UnixNano(), a.ID)
+	}
+	slices.SortFunc(rows, func(a, b *model.ScalingActivity) int { return strings.Compare(place(a), place(b)) })
+	shown, next, err := page(c, "DescribeScalingActivities", slices.Values(rows), place, in.MaxRecords, in.NextToken, func(*model.ScalingActivity) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	out := &autoscaling.ActivitiesType{Activities: []*autoscaling.Activity{}, NextToken: next}
+	for _, a := range shown {
+		out.Activities = append(out.Activities, toActivity(c, a))
+	}
+	return out, nil
+}
+
+func toActivity(r store.Reader, a *model.ScalingActivity) *autoscaling.Activity {
+	out := &autoscaling.Activity{
+		ActivityId: &a.ID, AutoScalingGroupName: &a.GroupName, Description: &a.What, Cause: &a.Cause, StartTime: &a.Began, Details: &a.Details,
+		StatusCode: new("InProgress"), Progress: new(int64(50)),
+	}
+	if !a.Ended.IsZero() {
+		out.EndTime, out.StatusCode, out.Progress = &a.Ended, new("Successful"), new(int64(100))
+	}
+	if a.Failure != "" {
+		out.StatusCode, out.StatusMessage = new("Failed"), &a.Failure
+	}
+	if g := store.ScalingGroups.Get(r, a.Group); g == nil {
+		out.AutoScalingGroupState = new("Deleted")
+	} else {
+		out.AutoScalingGroupARN = new(groupARN(g))
+	}
+	return out
+}
+
+// Prune deletes activities that are older than six weeks, or have too many after them in their group.
+func (r *Runner) Prune(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+	groups := map[string][]*model.ScalingActivity{}
+	for a := range store.ScalingActivities.List(db.Stale()) {
+		if !a.Ended.IsZero() {
+			groups[a.Group] = append(groups[a.Group], a)
+		}
+	}
+	var old []string
+	for _, all := range groups {
+		slices.SortFunc(all, func(a, b *model.ScalingActivity) int { return b.Began.Compare(a.Began) })
+		for n, a := range all {
+			if n >= mostActivities || now.Sub(a.Ended) > shownFor {
+				old = append(old, a.ID)
+			}
+		}
+	}
+	if len(old) == 0 {
+		return 0, nil
+	}
+	return 0, db.Update(ctx, meta, func(tx *store.Tx) error {
+		for _, id := range old[:min(len(old), 10_000)] {
+			if err := store.ScalingActivities.Delete(tx, id); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,184 @@
+// Package autoscaling has Amazon EC2 Auto Scaling: groups that keep as many instances as are wanted, from launch templates or
+// launch configurations. What a group does next is decided by package rules; Runner does it, by EC2's own actions.
+package autoscaling
+
+import (
+	"encoding/json"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+type registry = wire.Registry[*action.Call]
+
+// API answers the actions.
+type API struct {
+	registry *registry // has EC2's actions
+}
+
+// Register adds the actions to a registry that has EC2's.
+func Register(r *registry, alarms *alarm.Actions, metrics metric.Store) {
+	r.Add(autoscaling.Service)
+	a := &API{registry: r}
+	a.registerGroups(r)
+	a.registerConfigurations(r)
+	a.registerMembers(r)
+	a.registerRefreshes(r)
+	registerMoves(r)
+	registerTags(r)
+	registerSettings(r)
+	registerTargets(r)
+	registerHooks(r)
+	registerPolicies(r, alarms)
+	registerSchedules(r)
+	registerNotifications(r)
+	wire.Handle(r, reads("GetPredictiveScalingForecast", groupResource), Forecaster{metrics}.describe)
+	a.registerPools(r)
+	r.ResourcesOf(autoscaling.Service.Name, a.resources)
+}
+
+// reads and writes describe an action that is about a sort of resource.
+func reads(name, resource string) wire.Spec {
+	return wire.Spec{Service: autoscaling.Service.Name, Name: name, Resource: resource}
+}
+
+func writes(name, resource string) wire.Spec {
+	s := reads(name, resource)
+	s.Mutates = true
+	return s
+}
+
+// edit changes the caller's group of a name, in ways that servers before schema 5 do not know.
+func edit(c *action.Call, name *string, change func(g *model.ScalingGroup) error) error {
+	if !c.Knows(5) {
+		return store.ErrUpgrading
+	}
+	g, err := changing(c, val(name))
+	if err != nil {
+		return err
+	}
+	if err := change(g); err != nil {
+		return err
+	}
+	return store.ScalingGroups.Put(c.Tx, g)
+}
+
+// without returns a copy of a list without some elements. Lists of rows are shared, and never changed in place.
+func without[T any](list []T, drop func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), drop)
+}
+
+// wanted reports whether a request names something, or names nothing.
+func wanted(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
+
+// or returns what a request says, or a default.
+func or[T any](said *T, fallback T) T {
+	set(&fallback, said)
+	return fallback
+}
+
+// maxKept is how many bytes of a request a group keeps to show them again.
+const maxKept = 32 << 10
+
+// keep encodes a part of a request, and kept decodes it into a type with members of the same names.
+func keep(part any) (string, error) {
+	text, err := json.Marshal(part)
+	if err != nil || len(text) > maxKept {
+		return "", invalid("The settings must be at most %d bytes, and their numbers finite.", maxKept)
+	}
+	return string(text), nil
+}
+
+func kept[T any](text string) (out *T) {
+	_ = json.Unmarshal([]byte(text), &out) // no text is nil
+	return out
+}
+
+func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+// The sorts of resources.
+const (
+	groupResource         = "autoScalingGroup"
+	configurationResource = "launchConfiguration"
+)
+
+// invalid is the one code of what a request gets wrong.
+func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// str is a text that is left out where it is empty.
+func str(s string) *string {
+	if s == "" {
+		return nil
+	}
+	return &s
+}
+
+func clip(s string) string {
+	if len(s) > 100 {
+		return s[:100] + "..."
+	}
+	return s
+}
+
+// set changes a setting that a request has.
+func set[T any](to *T, said *T) {
+	if said != nil {
+		*to = *said
+	}
+}
+
+func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+
+func groupARN(g *model.ScalingGroup) string {
+	return arn(g.Owned, groupResource, g.ID) + ":autoScalingGroupName/" + g.Name
+}
+
+func configurationARN(l *model.LaunchConfiguration) string {
+	return arn(l.Owned, configurationResource, l.ID) + ":launchConfigurationName/" + l.Name
+}
+
+func arn(of model.Owned, resource, id string) string {
+	return "arn:aws:autoscaling:" + of.Region + ":" + of.Account + ":" + resource + ":" + id
+}
+
+// page returns the part of a listing that a request asks for: 50 rows, or as many as it wants up to 100.
+func page[R any](c *action.Call, name string, all iter.Seq[R], key func(R) string, most *int64, token *string, match func(R) bool) ([]R, *string, error) {
+	size := int64(50)
+	if most != nil {
+		if *most < 1 {
+			return nil, nil, invalid("1 validation error detected: Value '%d' at 'maxRecords' failed to satisfy constraint: Member must have value greater than or equal to 1", *most)
+		}
+		size = min(*most, 100)
+	}
+	p, err := wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(name, c.Account, c.Region), 0, &size, token)
+	if err != nil {
+		return nil, nil, err
+	}
+	rows, next := wire.Take(p, all, key, match)
+	return rows, next, nil
+}
+
+// pageOf is page for a list in any order. It returns an empty list for none.
+func pageOf[R any](c *action.Call, name string, all []R, key func(R) string, most *int64, token *string) ([]R, *string, error) {
+	slices.SortFunc(all, func(a, b R) int { return strings.Compare(key(a), key(b)) })
+	rows, next, err := page(c, name, slices.Values(all), key, most, token, func(R) bool { return true })
+	return append([]R{}, rows...), next, err
+}

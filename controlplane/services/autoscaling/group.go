@@ -1,0 +1,441 @@
+package autoscaling
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// What an account may have in a region.
+const (
+	maxGroups         = 500
+	maxConfigurations = 200
+	maxTags           = 50
+)
+
+func (a *API) registerGroups(r *registry) {
+	wire.Handle(r, writes("CreateAutoScalingGroup", groupResource), a.createGroup)
+	wire.Handle(r, reads("DescribeAutoScalingGroups", groupResource), describeGroups)
+	wire.Handle(r, writes("UpdateAutoScalingGroup", groupResource), a.updateGroup)
+	wire.Handle(r, writes("SetDesiredCapacity", groupResource), setDesired)
+	wire.Handle(r, writes("DeleteAutoScalingGroup", groupResource), deleteGroup)
+}
+
+// groupNamed returns the caller's group of a name.
+func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
+	if g := store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, name)); g != nil {
+		return g, nil
+	}
+	return nil, invalid("AutoScalingGroup name not found - null, %s", clip(name))
+}
+
+// changing returns a copy of the caller's group of a name, to be changed and put.
+func changing(c *action.Call, name string) (*model.ScalingGroup, error) {
+	g, err := groupNamed(c, name)
+	if err != nil {
+		return nil, err
+	}
+	if g.Deleting {
+		return nil, apierr.New("ScalingActivityInProgress", "The AutoScalingGroup %s is pending delete.", g.Name)
+	}
+	next := *g
+	return &next, nil
+}
+
+// userAsked is how a cause begins that a call of the API is.
+func userAsked(at time.Time, what string, from, to int64) string {
+	return fmt.Sprintf("At %s a user request %s changing the desired capacity from %d to %d.", at.UTC().Format(time.RFC3339), what, from, to)
+}
+
+// settings are what CreateAutoScalingGroup and UpdateAutoScalingGroup have in common.
+type settings = autoscaling.UpdateAutoScalingGroupType
+
+func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroupType) (*autoscaling.CreateAutoScalingGroupResult, error) {
+	switch {
+	case strings.ContainsAny(*in.AutoScalingGroupName, "/:\x1f"):
+		return nil, invalid("Group name must not contain '/' or ':'.")
+	case store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, *in.AutoScalingGroupName)) != nil:
+		return nil, apierr.New("AlreadyExists", "AutoScalingGroup by this name already exists - A group with the name %s already exists", clip(*in.AutoScalingGroupName))
+	case store.ScalingGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
+		return nil, apierr.New("LimitExceeded", "The account has %d groups, which is the most that it may have.", maxGroups)
+	case in.InstanceId != nil:
+		return nil, invalid("A group cannot be made from an instance here. Make a launch template from it by GetLaunchTemplateData.")
+	case len(in.LoadBalancerNames) > 0:
+		return nil, invalid("Classic Load Balancers are not supported. Name target groups of an Application or Network Load Balancer.")
+	case len(in.TargetGroupARNs)+len(in.TrafficSources)+len(in.LifecycleHookSpecificationList) > 0 && !c.Knows(5):
+		return nil, store.ErrUpgrading
+	}
+	g := &model.ScalingGroup{
+		ID: ids.UUID(), Owned: owner(c), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
+	}
+	said := settingsOf(in)
+	if said.DesiredCapacity == nil {
+		said.DesiredCapacity = in.MinSize
+	}
+	if !namesSource(said) {
+		return nil, invalid("Valid requests must contain either LaunchTemplate, LaunchConfigurationName, InstanceId or MixedInstancesPolicy parameter.")
+	}
+	if len(in.AvailabilityZones) == 0 && val(in.VPCZoneIdentifier) == "" {
+		return nil, invalid("At least one Availability Zone or VPC Subnet is required.")
+	}
+	var err error
+	if g.Tags, err = tagged(nil, in.Tags, g.Name); err != nil {
+		return nil, err
+	}
+	if err := a.change(c, g, said); err != nil {
+		return nil, err
+	}
+	if err := attachTargets(c, g, append(identifiers(in.TrafficSources), in.TargetGroupARNs...)); err != nil {
+		return nil, err
+	}
+	for _, h := range in.LifecycleHookSpecificationList {
+		if err := setHook(g, h); err != nil {
+			return nil, err
+		}
+	}
+	g.Cause = userAsked(c.Now(), "created an AutoScalingGroup", 0, g.Desired)
+	return &autoscaling.CreateAutoScalingGroupResult{}, store.ScalingGroups.Put(c.Tx, g)
+}
+
+func settingsOf(in *autoscaling.CreateAutoScalingGroupType) *settings {
+	return &settings{
+		AutoScalingGroupName: in.AutoScalingGroupName, LaunchConfigurationName: in.LaunchConfigurationName, LaunchTemplate: in.LaunchTemplate, MixedInstancesPolicy: in.MixedInstancesPolicy,
+		MinSize: in.MinSize, MaxSize: in.MaxSize, DesiredCapacity: in.DesiredCapacity, DefaultCooldown: in.DefaultCooldown, AvailabilityZones: in.AvailabilityZones,
+		HealthCheckType: in.HealthCheckType, HealthCheckGracePeriod: in.HealthCheckGracePeriod, PlacementGroup: in.PlacementGroup, VPCZoneIdentifier: in.VPCZoneIdentifier,
+		TerminationPolicies: in.TerminationPolicies, NewInstancesProtectedFromScaleIn: in.NewInstancesProtectedFromScaleIn, ServiceLinkedRoleARN: in.ServiceLinkedRoleARN,
+		MaxInstanceLifetime: in.MaxInstanceLifetime, CapacityRebalance: in.CapacityRebalance, Context: in.Context, DesiredCapacityType: in.DesiredCapacityType,
+		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy,
+		AvailabilityZoneDistribution: in.AvailabilityZoneDistribution, CapacityReservationSpecification: in.CapacityReservationSpecification,
+	}
+}
+
+func (a *API) updateGroup(c *action.Call, in *settings) (*autoscaling.UpdateAutoScalingGroupResult, error) {
+	g, err := changing(c, *in.AutoScalingGroupName)
+	if err != nil {
+		return nil, err
+	}
+	was := g.Desired
+	if err := a.change(c, g, in); err != nil {
+		return nil, err
+	}
+	if g.Desired != was {
+		g.Cause = userAsked(c.Now(), fmt.Sprintf("update of AutoScalingGroup constraints to min: %d, max: %d, desired: %d", g.Min, g.Max, g.Desired), was, g.Desired)
+	}
+	return &autoscaling.UpdateAutoScalingGroupResult{}, store.ScalingGroups.Put(c.Tx, g)
+}
+
+// change gives a group the settings that a request has, and checks them.
+func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err error) {
+	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil) {
+		return invalid("Valid requests must contain only one of LaunchTemplate, LaunchConfigurationName and MixedInstancesPolicy.")
+	}
+	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(5) {
+		return store.ErrUpgrading
+	}
+	launches := namesSource(in)
+	if launches {
+		if err := setSource(c, g, in); err != nil {
+			return err
+		}
+	}
+	set(&g.Min, in.MinSize)
+	set(&g.Max, in.MaxSize)
+	if err := resized(g, in.DesiredCapacity); err != nil {
+		return err
+	}
+	set(&g.Cooldown, in.DefaultCooldown)
+	set(&g.Grace, in.HealthCheckGracePeriod)
+	set(&g.Protect, in.NewInstancesProtectedFromScaleIn)
+	set(&g.CapacityRebalance, in.CapacityRebalance)
+	set(&g.Context, in.Context)
+	set(&g.Warmup, in.DefaultInstanceWarmup)
+	set(&g.MaxLifetime, in.MaxInstanceLifetime)
+	set(&g.PlacementGroup, in.PlacementGroup)
+	set(&g.HealthCheck, in.HealthCheckType)
+	if in.TerminationPolicies != nil {
+		g.TerminationPolicy = in.TerminationPolicies
+	}
+	if err := checkSettings(g, in); err != nil {
+		return err
+	}
+	if len(in.AvailabilityZones) > 0 || val(in.VPCZoneIdentifier) != "" {
+		if g.Subnets, g.Zones, err = where(c, in.AvailabilityZones, val(in.VPCZoneIdentifier)); err != nil {
+			return err
+		}
+		launches = true
+	}
+	if launches {
+		return a.try(c, g)
+	}
+	return nil
+}
+
+// resized moves a group's desired capacity to where it is asked to be, or between its bounds.
+func resized(g *model.ScalingGroup, desired *int64) error {
+	switch {
+	case g.Min < 0 || g.Max < 0 || desired != nil && *desired < 0:
+		return invalid("Min, max and desired capacity must not be negative.")
+	case g.Min > g.Max:
+		return invalid("Max bound, %d, must be greater than or equal to min bound, %d", g.Max, g.Min)
+	case g.Max > maxInstances:
+		return invalid("Max bound, %d, must be at most %d.", g.Max, maxInstances)
+	case desired != nil && (*desired < g.Min || *desired > g.Max):
+		return invalid("Desired capacity:%d must be between the specified min size:%d and max size:%d", *desired, g.Min, g.Max)
+	}
+	set(&g.Desired, desired)
+	g.Desired = max(g.Min, min(g.Desired, g.Max))
+	return nil
+}
+
+// maxInstances is the largest that a group can be.
+const maxInstances = 10_000
+
+// bestEffort says that other zones take the share of one that fails.
+const bestEffort = "balanced-best-effort"
+
+func usualRole(g *model.ScalingGroup) string {
+	return "arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"
+}
+
+// checkSettings refuses values that a group can't have.
+func checkSettings(g *model.ScalingGroup, in *settings) error {
+	for n, name := range g.TerminationPolicy {
+		if !slices.Contains(rules.TerminationPolicies(), name) {
+			return invalid("Invalid termination policy: %s. Termination policies of your own, by Lambda, are not supported.", clip(name))
+		}
+		if name == "Default" && n < len(g.TerminationPolicy)-1 {
+			return invalid("The Default termination policy must be the last of the list.")
+		}
+	}
+	if len(g.TerminationPolicy) == 0 {
+		g.TerminationPolicy = []string{"Default"}
+	}
+	for kind := range strings.SplitSeq(g.HealthCheck, ",") {
+		if !slices.Contains([]string{"EC2", "ELB"}, strings.TrimSpace(kind)) {
+			return invalid("Invalid HealthCheckType: %s. Valid ones are EC2 and ELB.", clip(kind))
+		}
+	}
+	if role := val(in.ServiceLinkedRoleARN); role == usualRole(g) {
+		g.Role = ""
+	} else if role != "" {
+		if !strings.HasPrefix(role, usualRole(g)+"_") {
+			return invalid("The service-linked role must be %s, with or without a suffix.", usualRole(g))
+		}
+		g.Role = role
+	}
+	switch {
+	case g.MaxLifetime != 0 && (g.MaxLifetime < 86400 || g.MaxLifetime > 31536000):
+		return invalid("Maximum instance lifetime must be 0, for none, or between 86400 and 31536000 seconds.")
+	case g.Warmup < -1 || g.Grace < 0 || g.Cooldown < 0:
+		return invalid("Cooldown, grace period and warm-up must not be negative.")
+	case in.DesiredCapacityType != nil && *in.DesiredCapacityType != "units":
+		return invalid("The desired capacity type %s is not supported: it counts units.", clip(*in.DesiredCapacityType))
+	case or(val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, or(val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
+		return invalid("A group's distribution strategy is %s, and its capacity reservation preference is default.", bestEffort)
+	case in.InstanceMaintenancePolicy != nil:
+		g.Maintenance = model.HealthyRange{Min: or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
+		if g.Maintenance != (model.HealthyRange{Min: -1, Max: -1}) {
+			return checkRange(g.Maintenance)
+		}
+		g.Maintenance = model.HealthyRange{}
+	}
+	return nil
+}
+
+// where reads the subnets or zones in which a group has its instances.
+func where(c *action.Call, said []string, identifier string) (subnets, zones []string, err error) {
+	for id := range strings.SplitSeq(identifier, ",") {
+		if id = strings.TrimSpace(id); id == "" {
+			continue
+		}
+		s := store.Subnets.Get(c, id)
+		if s == nil || !s.OwnedBy(c.Account, c.Region) {
+			return nil, nil, invalid("The subnet ID '%s' does not exist", clip(id))
+		}
+		if len(subnets) > 0 && store.Subnets.Get(c, subnets[0]).VPC != s.VPC {
+			return nil, nil, invalid("The subnets must all be of one VPC.")
+		}
+		if !slices.Contains(subnets, id) {
+			subnets = append(subnets, id)
+		}
+		if !slices.Contains(zones, s.Zone) {
+			zones = append(zones, s.Zone)
+		}
+	}
+	slices.Sort(zones)
+	if len(subnets) == 0 {
+		zones = slices.Compact(slices.Sorted(slices.Values(said)))
+	} else if len(said) > 0 && !slices.Equal(zones, slices.Compact(slices.Sorted(slices.Values(said)))) {
+		return nil, nil, invalid("The availability zones of the specified subnets and the Auto Scaling group do not match")
+	}
+	return subnets, zones, nil
+}
+
+func setDesired(c *action.Call, in *autoscaling.SetDesiredCapacityType) (*autoscaling.SetDesiredCapacityResult, error) {
+	g, err := changing(c, *in.AutoScalingGroupName)
+	if err != nil {
+		return nil, err
+	}
+	switch n := *in.DesiredCapacity; {
+	case n > g.Max:
+		return nil, invalid("New SetDesiredCapacity value %d is above max value %d for the AutoScalingGroup.", n, g.Max)
+	case n < g.Min:
+		return nil, invalid("New SetDesiredCapacity value %d is below min value %d for the AutoScalingGroup.", n, g.Min)
+	case val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
+		return nil, inCooldown(g)
+	case n != g.Desired:
+		g.Cause = userAsked(c.Now(), "explicitly set group desired capacity", g.Desired, n)
+		g.Desired = n
+	}
+	return &autoscaling.SetDesiredCapacityResult{}, store.ScalingGroups.Put(c.Tx, g)
+}
+
+func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*autoscaling.DeleteAutoScalingGroupResult, error) {
+	out := &autoscaling.DeleteAutoScalingGroupResult{}
+	g, err := groupNamed(c, *in.AutoScalingGroupName)
+	if err != nil {
+		return nil, err
+	}
+	ending := false
+	for m := range store.ScalingInstances.By(c, "group", g.ID) {
+		if ending = true; !m.State.Ending() && !val(in.ForceDelete) {
+			return nil, apierr.New("ResourceInUse", "You cannot delete an AutoScalingGroup while there are instances or pending Spot instance request(s) still in the group.")
+		}
+	}
+	if !ending {
+		return out, removeGroup(c.Tx, g)
+	}
+	if !val(in.ForceDelete) {
+		return nil, apierr.New("ScalingActivityInProgress", "You cannot delete an AutoScalingGroup while there are scaling activities in progress for that group.")
+	}
+	next := *g
+	next.Deleting, next.Min, next.Max, next.Desired = true, 0, 0, 0
+	return out, store.ScalingGroups.Put(c.Tx, &next)
+}
+
+// removeGroup deletes a group that has no instances, with the alarms of its policies.
+func removeGroup(tx *store.Tx, g *model.ScalingGroup) error {
+	for _, p := range g.Policies {
+		if err := removeAlarms(tx, g, p); err != nil {
+			return err
+		}
+	}
+	return store.ScalingGroups.Delete(tx, g.ID)
+}
+
+// groupsNamed returns the caller's group of a name, or without one all of them.
+func groupsNamed(c *action.Call, name *string) ([]*model.ScalingGroup, error) {
+	if name == nil {
+		return slices.Collect(store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))), nil
+	}
+	g, err := groupNamed(c, *name)
+	return []*model.ScalingGroup{g}, err
+}
+
+func describeGroups(c *action.Call, in *autoscaling.AutoScalingGroupNamesType) (*autoscaling.AutoScalingGroupsType, error) {
+	match, err := tagFilter(in.Filters)
+	if err != nil {
+		return nil, err
+	}
+	all := store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	rows, next, err := page(c, "DescribeAutoScalingGroups", all, func(g *model.ScalingGroup) string { return g.Name }, in.MaxRecords, in.NextToken, func(g *model.ScalingGroup) bool {
+		return (len(in.AutoScalingGroupNames) == 0 || slices.Contains(in.AutoScalingGroupNames, g.Name)) && match(g)
+	})
+	if err != nil {
+		return nil, err
+	}
+	out := &autoscaling.AutoScalingGroupsType{AutoScalingGroups: []*autoscaling.AutoScalingGroup{}, NextToken: next}
+	for _, g := range rows {
+		out.AutoScalingGroups = append(out.AutoScalingGroups, toGroup(c, g))
+	}
+	return out, nil
+}
+
+func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGroup {
+	out := &autoscaling.AutoScalingGroup{
+		AutoScalingGroupName: &g.Name, AutoScalingGroupARN: new(groupARN(g)), CreatedTime: &g.Created,
+		MinSize: &g.Min, MaxSize: &g.Max, DesiredCapacity: &g.Desired, DefaultCooldown: &g.Cooldown,
+		AvailabilityZones: g.Zones, VPCZoneIdentifier: new(strings.Join(g.Subnets, ",")), LoadBalancerNames: []string{}, TargetGroupARNs: []string{},
+		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: str(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
+		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: str(g.Context),
+		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
+		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
+		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
+		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, usualRole(g))),
+	}
+	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
+	if g.Warmup >= 0 {
+		out.DefaultInstanceWarmup = &g.Warmup
+	}
+	if g.MaxLifetime > 0 {
+		out.MaxInstanceLifetime = &g.MaxLifetime
+	}
+	if g.Deleting {
+		out.Status = new("Delete in progress")
+	}
+	for _, t := range g.Tags {
+		out.Tags = append(out.Tags, toTag(g, t))
+	}
+	for m := range store.ScalingInstances.By(r, "group", g.ID) {
+		if !m.State.Warmed() {
+			out.Instances = append(out.Instances, toInstance(m))
+		}
+	}
+	if out.MixedInstancesPolicy = kept[autoscaling.MixedInstancesPolicy](g.Mixed.Request); out.MixedInstancesPolicy != nil {
+		out.LaunchTemplate = nil
+	}
+	if out.WarmPoolConfiguration = toPool(g.Pool); out.WarmPoolConfiguration != nil {
+		out.WarmPoolSize = new(int64(store.ScalingInstances.Count(r, "group", g.ID) - len(out.Instances)))
+	}
+	if g.Maintenance.Max > 0 {
+		out.InstanceMaintenancePolicy = &autoscaling.InstanceMaintenancePolicy{MinHealthyPercentage: &g.Maintenance.Min, MaxHealthyPercentage: &g.Maintenance.Max}
+	}
+	for _, id := range g.TargetGroups {
+		out.TargetGroupARNs = append(out.TargetGroupARNs, id)
+		out.TrafficSources = append(out.TrafficSources, &autoscaling.TrafficSourceIdentifier{Identifier: &id, Type: new(sourceType)})
+	}
+	for _, name := range slices.Sorted(maps.Keys(g.Suspended)) {
+		out.SuspendedProcesses = append(out.SuspendedProcesses, &autoscaling.SuspendedProcess{ProcessName: &name, SuspensionReason: new(g.Suspended[name])})
+	}
+	for _, name := range g.Metrics {
+		out.EnabledMetrics = append(out.EnabledMetrics, &autoscaling.EnabledMetric{Metric: &name, Granularity: new(granularity)})
+	}
+	return out
+}
+
+func toInstance(m *model.ScalingInstance) *autoscaling.Instance {
+	i := &autoscaling.Instance{
+		InstanceId: &m.ID, InstanceType: &m.Type, AvailabilityZone: &m.Zone, LifecycleState: new(string(m.State)), HealthStatus: new(health(m)), ProtectedFromScaleIn: &m.Protected,
+	}
+	if i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch); m.Weight > 0 {
+		i.WeightedCapacity = new(strconv.Itoa(m.Weight))
+	}
+	return i
+}
+
+func toSource(s model.LaunchSource) (*autoscaling.LaunchTemplateSpecification, *string) {
+	if s.Template == "" {
+		return nil, str(s.Configuration)
+	}
+	return &autoscaling.LaunchTemplateSpecification{LaunchTemplateId: &s.Template, LaunchTemplateName: &s.TemplateName, Version: str(s.Version)}, nil
+}
+
+func health(m *model.ScalingInstance) string {
+	if m.Unhealthy != "" {
+		return "Unhealthy"
+	}
+	return "Healthy"
+}

@@ -1,0 +1,140 @@
+package autoscaling_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+const web = "AutoScalingGroupName=web&LaunchTemplate.LaunchTemplateName=web&AvailabilityZones.member.1=" + zoneA + "&AvailabilityZones.member.2=" + zoneB
+
+// shape is how many instances a group has in each zone, and how many of them serve.
+func (c *cloud) shape(name string) string {
+	c.t.Helper()
+	zones, serving := map[string]int{}, 0
+	for _, i := range c.group(name).Instances {
+		zones[strings.TrimPrefix(*i.AvailabilityZone, region)]++
+		if *i.LifecycleState == "InService" && *i.HealthStatus == "Healthy" {
+			serving++
+		}
+	}
+	return fmt.Sprintf("a=%d b=%d serving=%d", zones["a"], zones["b"], serving)
+}
+
+func (c *cloud) want(shape string) {
+	c.t.Helper()
+	c.settle()
+	if got := c.shape("web"); got != shape {
+		c.t.Fatalf("the group has %s, want %s", got, shape)
+	}
+}
+
+// TestGroup: a group comes to its desired capacity, follows it, replaces what died, and goes.
+func TestGroup(t *testing.T) {
+	c := newCloud(t)
+	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=1&MaxSize=5&DesiredCapacity=4&Tags.member.1.Key=crew&Tags.member.1.Value=amber&Tags.member.1.PropagateAtLaunch=true&Tags.member.2.Key=note&Tags.member.2.Value=own")
+	c.want("a=2 b=2 serving=4")
+	first := *c.group("web").Instances[0].InstanceId
+	if tags := store.Instances.Get(c.db.Stale(), first).Tags; tags["crew"] != "amber" || tags[autoscaling.GroupTag] != "web" || tags["note"] != "" {
+		t.Errorf("its tags are %v", tags)
+	}
+	all := c.activities("web")
+	if len(all) != 4 || *all[0].StatusCode != "Successful" || !strings.Contains(*all[0].Cause, "a user request created an AutoScalingGroup changing the desired capacity from 0 to 4") || !strings.Contains(*all[0].Description, "Launching a new EC2 instance: i-") {
+		t.Errorf("%d activities, the first: %s, %s, %s", len(all), *all[0].StatusCode, *all[0].Cause, *all[0].Description)
+	}
+
+	c.ok("autoscaling", "SetDesiredCapacity", "AutoScalingGroupName=web&DesiredCapacity=3")
+	c.settle()
+	if got := c.shape("web"); got != "a=1 b=2 serving=3" && got != "a=2 b=1 serving=3" {
+		t.Errorf("scaled in it has %s", got)
+	}
+	c.ok("autoscaling", "SetDesiredCapacity", "AutoScalingGroupName=web&DesiredCapacity=4")
+	c.want("a=2 b=2 serving=4")
+
+	dead := *c.group("web").Instances[0].InstanceId
+	c.ok("ec2", "TerminateInstances", "InstanceId.1="+dead)
+	c.want("a=2 b=2 serving=4")
+	if newest := c.activities("web"); !strings.Contains(*newest[0].Description+*newest[1].Description, dead) || !strings.Contains(*newest[0].Cause+*newest[1].Cause, "EC2 health check") {
+		t.Errorf("the newest activities: %s; %s", *newest[0].Cause, *newest[1].Cause)
+	}
+
+	c.refused("ValidationError", "is above max value", "SetDesiredCapacity", "AutoScalingGroupName=web&DesiredCapacity=6")
+	c.refused("ResourceInUse", "still in the group", "DeleteAutoScalingGroup", "AutoScalingGroupName=web")
+	c.ok("autoscaling", "UpdateAutoScalingGroup", "AutoScalingGroupName=web&MinSize=4")
+	one := *c.group("web").Instances[0].InstanceId
+	c.refused("ValidationError", "min size constraint", "TerminateInstanceInAutoScalingGroup", "ShouldDecrementDesiredCapacity=true&InstanceId="+one)
+	c.ok("autoscaling", "TerminateInstanceInAutoScalingGroup", "ShouldDecrementDesiredCapacity=false&InstanceId="+one)
+	c.want("a=2 b=2 serving=4")
+
+	c.ok("autoscaling", "DeleteAutoScalingGroup", "AutoScalingGroupName=web&ForceDelete=true")
+	c.settle()
+	c.refused("ValidationError", "not found", "UpdateAutoScalingGroup", "AutoScalingGroupName=web&MinSize=0")
+	for i := range store.Instances.List(c.db.Stale()) {
+		if i.Terminated.IsZero() {
+			t.Errorf("%s outlives its group", i.ID)
+		}
+	}
+}
+
+// TestRoom: a zone without room is left alone for a while, the other takes its part, and the activity says why.
+func TestRoom(t *testing.T) {
+	c := newCloud(t)
+	c.host("host-b", zoneB, 0)
+	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=4&MaxSize=4")
+	c.want("a=4 b=0 serving=4")
+	failures := 0
+	for _, a := range c.activities("web") {
+		if *a.StatusCode == "Failed" {
+			failures++
+			if !strings.Contains(*a.StatusMessage, "sufficient t3.nano capacity") || *a.Progress != 100 {
+				t.Errorf("it failed for %s", *a.StatusMessage)
+			}
+		}
+	}
+	if failures != 1 {
+		t.Errorf("%d failures are reported", failures)
+	}
+}
+
+// TestBrokenImage: instances that never come up are never more than the maximum, and each attempt waits longer.
+func TestBrokenImage(t *testing.T) {
+	c := newCloud(t)
+	c.broken = true
+	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=2&MaxSize=3")
+	for range 60 {
+		c.settle()
+		c.later += time.Minute
+	}
+	made := 0
+	for range store.Instances.List(c.db.Stale()) {
+		made++
+	}
+	if made > 30 || made < 8 {
+		t.Errorf("%d instances were made in an hour", made)
+	}
+	c.broken = false
+	c.later += time.Hour
+	c.want("a=1 b=1 serving=2")
+}
+
+// TestNetworkInterfaces: a template's interface goes into the group's subnet.
+func TestNetworkInterfaces(t *testing.T) {
+	c := newCloud(t)
+	c.ok("ec2", "CreateLaunchTemplateVersion", "LaunchTemplateName=web&SourceVersion=1&LaunchTemplateData.NetworkInterface.1.DeviceIndex=0&LaunchTemplateData.NetworkInterface.1.AssociatePublicIpAddress=false")
+	subnet := ""
+	for s := range store.Subnets.List(c.db.Stale()) {
+		if s.Zone == zoneB {
+			subnet = s.ID
+		}
+	}
+	c.ok("autoscaling", "CreateAutoScalingGroup", "AutoScalingGroupName=web&LaunchTemplate.LaunchTemplateName=web&LaunchTemplate.Version=$Latest&MinSize=2&MaxSize=2&VPCZoneIdentifier="+subnet)
+	c.want("a=0 b=2 serving=2")
+	g := c.group("web")
+	if *g.LaunchTemplate.Version != "$Latest" || *g.Instances[0].LaunchTemplate.Version != "2" || *g.VPCZoneIdentifier != subnet {
+		t.Errorf("the group has %s, its instance %s", *g.LaunchTemplate.Version, *g.Instances[0].LaunchTemplate.Version)
+	}
+}

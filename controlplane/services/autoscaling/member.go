@@ -1,0 +1,198 @@
+package autoscaling
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func (a *API) registerMembers(r *registry) {
+	wire.Handle(r, reads("DescribeAutoScalingInstances", groupResource), describeMembers)
+	wire.Handle(r, writes("TerminateInstanceInAutoScalingGroup", groupResource), terminateMember)
+	wire.Handle(r, reads("DescribeScalingActivities", groupResource), describeActivities)
+}
+
+// memberOf returns a copy of an instance's place in a group of the caller's.
+func memberOf(c *action.Call, instance string) (*model.ScalingInstance, *model.ScalingGroup, error) {
+	m := store.ScalingInstances.Get(c, instance)
+	if m == nil || !m.OwnedBy(c.Account, c.Region) {
+		return nil, nil, invalid("Instance Id not found - No managed instance found for instance ID: %s", clip(instance))
+	}
+	return new(*m), store.ScalingGroups.Get(c, m.Group), nil
+}
+
+func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstancesType) (*autoscaling.AutoScalingInstancesType, error) {
+	all := store.ScalingInstances.By(c, "owner", store.Key(c.Account, c.Region))
+	rows, next, err := page(c, "DescribeAutoScalingInstances", all, func(m *model.ScalingInstance) string { return m.ID }, in.MaxRecords, in.NextToken, func(m *model.ScalingInstance) bool {
+		return len(in.InstanceIds) == 0 || slices.Contains(in.InstanceIds, m.ID)
+	})
+	if err != nil {
+		return nil, err
+	}
+	out := &autoscaling.AutoScalingInstancesType{AutoScalingInstances: []*autoscaling.AutoScalingInstanceDetails{}, NextToken: next}
+	for _, m := range rows {
+		d := &autoscaling.AutoScalingInstanceDetails{
+			InstanceId: &m.ID, InstanceType: &m.Type, AutoScalingGroupName: &store.ScalingGroups.Get(c, m.Group).Name, AvailabilityZone: &m.Zone,
+			LifecycleState: new(string(m.State)), HealthStatus: new(strings.ToUpper(health(m))), ProtectedFromScaleIn: &m.Protected, WeightedCapacity: toInstance(m).WeightedCapacity,
+		}
+		d.LaunchTemplate, d.LaunchConfigurationName = toSource(m.Launch)
+		out.AutoScalingInstances = append(out.AutoScalingInstances, d)
+	}
+	return out, nil
+}
+
+func terminateMember(c *action.Call, in *autoscaling.TerminateInstanceInAutoScalingGroupType) (*autoscaling.ActivityType, error) {
+	m, g, err := memberOf(c, *in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	cause := fmt.Sprintf("At %s instance %s was taken out of service in response to a user request.", c.Now().UTC().Format(time.RFC3339), m.ID)
+	if *in.ShouldDecrementDesiredCapacity && m.State.Counts() {
+		next := *g
+		if next.Desired -= int64(m.Units()); next.Desired < next.Min {
+			return nil, invalid("Currently, desiredSize equals minSize (%d). Terminating instance without replacement will violate group's min size constraint. Either set shouldDecrementDesiredCapacity flag to false or lower group's min size.", g.Min)
+		}
+		cause = fmt.Sprintf("At %s instance %s was taken out of service in response to a user request, shrinking the capacity from %d to %d.", c.Now().UTC().Format(time.RFC3339), m.ID, g.Desired, next.Desired)
+		if err := store.ScalingGroups.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
+		g = &next
+	}
+	if !m.State.Ending() {
+		if err := leave(c.Tx, g, m, cause); err != nil {
+			return nil, err
+		}
+	}
+	return &autoscaling.ActivityType{Activity: toActivity(c, store.ScalingActivities.Get(c, m.Activity))}, nil
+}
+
+// record writes an instance together with an activity that begins for it.
+func record(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what, cause string) error {
+	a := begin(tx, g, m, what+m.ID, cause)
+	m.Activity = a.ID
+	return errors.Join(store.ScalingActivities.Put(tx, a), store.ScalingInstances.Put(tx, m))
+}
+
+// join makes an instance one of a group.
+func join(tx *store.Tx, g *model.ScalingGroup, i *model.Instance, m model.ScalingInstance, what, cause string) error {
+	m.ID, m.Owned, m.Group, m.Zone, m.Type, m.Protected = i.ID, g.Owned, g.ID, i.Zone, i.Type, g.Protect
+	return errors.Join(setGroupTag(tx, i.ID, g.Name), record(tx, g, &m, what, cause))
+}
+
+// setGroupTag tags an instance with its group's name; no name takes the tag away.
+func setGroupTag(tx *store.Tx, instance, name string) error {
+	i := val(store.Instances.Get(tx, instance))
+	if i.ID == "" {
+		return nil
+	}
+	i.Tags = i.Tags.Clone()
+	if i.Tags[GroupTag] = name; name == "" {
+		delete(i.Tags, GroupTag)
+	}
+	return store.Instances.Put(tx, &i)
+}
+
+// move brings an instance into the next state of the way that it is on.
+func move(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, now time.Time) (err error) {
+	m.State, m.Since, m.Waits = to, now, nil
+	switch i := store.Instances.Get(tx, m.ID); {
+	case strings.HasSuffix(string(to), ":Wait"):
+		return hold(tx, g, m)
+	case to.Ending():
+		return store.ScalingInstances.Put(tx, m)
+	case to == model.MemberInService:
+		if err = announce(tx, g, m, "EC2 Instance Launch Successful", map[string]string{"ActivityId": m.Activity}); g.Does("AddToLoadBalancer") {
+			err = errors.Join(err, register(tx, g.TargetGroups, m.ID))
+		}
+	case to == model.WarmedHibernated && i.Hibernation:
+		err = lifecycle.Hibernate(tx, i)
+	case to == model.WarmedStopped, to == model.WarmedHibernated:
+		err = lifecycle.Stop(tx, i, false)
+	}
+	err, m.Activity = errors.Join(err, finish(tx, m.Activity, "")), ""
+	return errors.Join(err, store.ScalingInstances.Put(tx, m))
+}
+
+// depart takes an instance out of service: load balancers send it nothing new.
+func depart(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, what, cause string) error {
+	failure := ""
+	if m.Unhealthy != "" { // it never came up, if it has an activity
+		failure = "Instance became unhealthy while waiting for instance to be in InService state, by " + m.Unhealthy + ". Termination Reason: " + reason(tx, m.ID)
+	}
+	if m.State, m.Since, m.Waits, m.Origin = to, tx.Now(), nil, model.PlaceGroup; to == model.WarmedTerminating {
+		m.Origin = model.PlacePool
+	}
+	if err := errors.Join(finish(tx, m.Activity, failure), deregister(tx, g.TargetGroups, m.ID)); err != nil {
+		return err
+	}
+	return record(tx, g, m, what, cause)
+}
+
+// leave begins the end of an instance in its group.
+func leave(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, cause string) error {
+	if m.State.Warmed() {
+		return depart(tx, g, m, model.WarmedTerminating, "Terminating EC2 instance from warm pool: ", cause)
+	}
+	return depart(tx, g, m, model.MemberTerminating, "Terminating EC2 instance: ", cause)
+}
+
+// announce makes an event about a group, and about one of its instances if m is not nil.
+func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kind string, detail map[string]string) error {
+	if detail["AutoScalingGroupName"] = g.Name; m != nil {
+		detail["EC2InstanceId"], detail["Origin"], detail["Destination"] = m.ID, cmp.Or(m.Origin, model.PlaceEC2), model.PlaceGroup
+		if m.State.Ending() {
+			detail["Destination"] = model.PlaceEC2
+		} else if m.State.Warmed() {
+			detail["Destination"] = model.PlacePool
+		}
+	}
+	if event := map[string]string{"EC2 Instance Launch Successful": launchedEvent, "EC2 Instance Terminate Successful": terminatedEvent}[kind]; event != "" {
+		if err := notify(tx, g, event, store.ScalingActivities.Get(tx, m.Activity)); err != nil {
+			return err
+		}
+	}
+	return eventbus.Keep(tx, eventbus.New(g.Owned, tx.Now(), "aws.autoscaling", kind, []string{groupARN(g)}, detail))
+}
+
+// reason is what EC2 says about an instance's state.
+func reason(r store.Reader, instance string) string {
+	if i := store.Instances.Get(r, instance); i != nil {
+		return model.StateReasonOf(i).Message
+	}
+	return "the instance is gone"
+}
+
+// Look returns a group as it stands, or nil.
+func Look(r store.Reader, id string) *rules.Group {
+	row := store.ScalingGroups.Get(r, id)
+	if row == nil {
+		return nil
+	}
+	g := &rules.Group{ScalingGroup: row, Zones: row.Zones}
+	// A small cloud has zones without hosts. Launches there would fail for ever, and Terraform gives up at the first.
+	if some := without(row.Zones, func(z string) bool { return !store.Hosts.Has(r, "zone", store.Key(row.Region, z)) }); len(some) > 0 {
+		g.Zones = some
+	}
+	for _, name := range val(row.Refreshing()).Alarms {
+		if val(alarm.Get(r, row.Owned, name)).State == model.AlarmFires {
+			g.Alarmed = name
+		}
+	}
+	for m := range store.ScalingInstances.By(r, "group", id) {
+		g.Members = append(g.Members, observe(r, row, m))
+	}
+	return g
+}

@@ -1,0 +1,122 @@
+package autoscaling
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+const maxOptions = 40
+
+func namesSource(in *settings) bool {
+	return in.LaunchTemplate != nil || in.LaunchConfigurationName != nil || in.MixedInstancesPolicy != nil
+}
+
+// setSource gives a group the launch template, launch configuration or mixed instances policy of a request. What a
+// policy leaves out stays as it was.
+func setSource(r store.Reader, g *model.ScalingGroup, in *settings) (err error) {
+	if in.MixedInstancesPolicy == nil {
+		g.Mixed = model.MixedPolicy{}
+		g.Launch, err = sourceOf(r, g.Owned, in.LaunchTemplate, in.LaunchConfigurationName)
+		return err
+	}
+	was, said := val(kept[autoscaling.MixedInstancesPolicy](g.Mixed.Request)), val(in.MixedInstancesPolicy.LaunchTemplate)
+	template := cmp.Or(said.LaunchTemplateSpecification, byID(val(was.LaunchTemplate).LaunchTemplateSpecification))
+	switch {
+	case template == nil:
+		return invalid("A mixed instances policy must name a launch template.")
+	case len(said.Overrides) > maxOptions:
+		return invalid("A mixed instances policy may have at most %d overrides.", maxOptions)
+	case g.Pool.State != "":
+		return invalid("A group cannot have both a warm pool and a mixed instances policy.")
+	}
+	if g.Launch, err = sourceOf(r, g.Owned, template, nil); err != nil {
+		return err
+	}
+	g.Launch.Version = cmp.Or(g.Launch.Version, "$Default")
+	if said.Overrides != nil {
+		if g.Mixed.Options, err = readOptions(r, g.Owned, said.Overrides); err != nil {
+			return err
+		}
+	}
+	d, err := distribution(val(in.MixedInstancesPolicy.InstancesDistribution), val(was.InstancesDistribution))
+	if err != nil {
+		return err
+	}
+	g.Mixed.Base, g.Mixed.Percent, g.Mixed.MaxPrice = int(*d.OnDemandBaseCapacity), int(*d.OnDemandPercentageAboveBaseCapacity), val(d.SpotMaxPrice)
+	shown := &autoscaling.LaunchTemplate{Overrides: []*autoscaling.LaunchTemplateOverrides{}}
+	shown.LaunchTemplateSpecification, _ = toSource(g.Launch)
+	for _, o := range g.Mixed.Options {
+		x := &autoscaling.LaunchTemplateOverrides{InstanceType: str(o.Type)}
+		if x.LaunchTemplateSpecification, _ = toSource(o.Launch); o.Weight > 0 {
+			x.WeightedCapacity = new(strconv.Itoa(o.Weight))
+		}
+		shown.Overrides = append(shown.Overrides, x)
+	}
+	g.Mixed.Request, err = keep(autoscaling.MixedInstancesPolicy{LaunchTemplate: shown, InstancesDistribution: d})
+	return err
+}
+
+func byID(s *autoscaling.LaunchTemplateSpecification) *autoscaling.LaunchTemplateSpecification {
+	if s != nil {
+		s.LaunchTemplateName = nil
+	}
+	return s
+}
+
+func readOptions(r store.Reader, of model.Owned, overrides []*autoscaling.LaunchTemplateOverrides) (out []model.LaunchOption, err error) {
+	for _, o := range overrides {
+		option := model.LaunchOption{Type: val(o.InstanceType)}
+		option.Weight, _ = strconv.Atoi(val(o.WeightedCapacity))
+		switch {
+		case o.InstanceRequirements != nil:
+			return nil, invalid("Instance requirements are not supported. Name the types that GetInstanceTypesFromInstanceRequirements finds.")
+		case (o.WeightedCapacity == nil) != (overrides[0].WeightedCapacity == nil), o.WeightedCapacity != nil && (option.Weight < 1 || option.Weight > 999):
+			return nil, invalid("Either no override has a weight, or each has one from 1 to 999.")
+		case o.LaunchTemplateSpecification != nil:
+			if option.Launch, err = sourceOf(r, of, o.LaunchTemplateSpecification, nil); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, option)
+	}
+	return out, nil
+}
+
+// distribution fills in what a request leaves out.
+func distribution(d, was autoscaling.InstancesDistribution) (*autoscaling.InstancesDistribution, error) {
+	d.OnDemandAllocationStrategy = cmp.Or(d.OnDemandAllocationStrategy, was.OnDemandAllocationStrategy, new("prioritized"))
+	d.OnDemandBaseCapacity = cmp.Or(d.OnDemandBaseCapacity, was.OnDemandBaseCapacity, new(int64(0)))
+	d.OnDemandPercentageAboveBaseCapacity = cmp.Or(d.OnDemandPercentageAboveBaseCapacity, was.OnDemandPercentageAboveBaseCapacity, new(int64(100)))
+	d.SpotMaxPrice = str(val(cmp.Or(d.SpotMaxPrice, was.SpotMaxPrice)))
+	if d.SpotAllocationStrategy = cmp.Or(d.SpotAllocationStrategy, was.SpotAllocationStrategy, new("lowest-price")); *d.SpotAllocationStrategy == "lowest-price" {
+		d.SpotInstancePools = cmp.Or(d.SpotInstancePools, was.SpotInstancePools, new(int64(2)))
+	}
+	price, _ := strconv.ParseFloat(or(d.SpotMaxPrice, "1"), 64)
+	switch percent := *d.OnDemandPercentageAboveBaseCapacity; {
+	case percent < 0 || percent > 100 || *d.OnDemandBaseCapacity < 0 || !(price > 0):
+		return nil, invalid("The On-Demand percentage must be from 0 to 100, the base capacity not negative, and a Spot price a positive number.")
+	case !slices.Contains([]string{"prioritized", "lowest-price"}, *d.OnDemandAllocationStrategy):
+		return nil, invalid("OnDemandAllocationStrategy must be prioritized or lowest-price.")
+	case !slices.Contains([]string{"lowest-price", "capacity-optimized", "capacity-optimized-prioritized", "price-capacity-optimized"}, *d.SpotAllocationStrategy):
+		return nil, invalid("SpotAllocationStrategy must be lowest-price, capacity-optimized, capacity-optimized-prioritized or price-capacity-optimized.")
+	}
+	return &d, nil
+}
+
+// optionsOf returns the sorts of instances that a group may launch: at least one.
+func optionsOf(g *model.ScalingGroup) []model.LaunchOption {
+	if len(g.Mixed.Options) == 0 {
+		return []model.LaunchOption{{}}
+	}
+	return g.Mixed.Options
+}
+
+func spotAt(maxPrice string) *gen.InstanceMarketOptionsRequest {
+	return &gen.InstanceMarketOptionsRequest{MarketType: new("spot"), SpotOptions: &gen.SpotMarketOptions{MaxPrice: str(maxPrice)}}
+}

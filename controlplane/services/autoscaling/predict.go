@@ -1,0 +1,215 @@
+package autoscaling
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+const (
+	day = 24 * time.Hour
+	// A forecast looks so many days back, and so far ahead.
+	daysBack, ahead = 14, 2 * day
+)
+
+// prediction is what a predictive policy says.
+type prediction struct {
+	*autoscaling.PredictiveScalingConfiguration
+	load model.Metric
+	// anHour is how many times an hour the load is counted for the target: every ten seconds for CPU, else by the minute.
+	anHour, target float64
+}
+
+func predictionOf(g *model.ScalingGroup, in *autoscaling.PredictiveScalingConfiguration) (prediction, error) {
+	p := prediction{PredictiveScalingConfiguration: in, anHour: 60}
+	if in == nil || len(in.MetricSpecifications) != 1 {
+		return p, invalid("A predictive policy needs a PredictiveScalingConfiguration with one metric specification.")
+	}
+	s := in.MetricSpecifications[0]
+	pair, load := val(s.PredefinedMetricPairSpecification), val(s.PredefinedLoadMetricSpecification)
+	kind := strings.NewReplacer("ASGTotal", "ASG", "TargetGroup", "").Replace(val(cmp.Or(pair.PredefinedMetricType, load.PredefinedMetricType)))
+	balancer, group, labelled := strings.Cut(val(cmp.Or(pair.ResourceLabel, load.ResourceLabel)), "/targetgroup/")
+	switch p.target = val(s.TargetValue); {
+	case !(p.target > 0) || val(in.SchedulingBufferTime) > 3600 || val(in.MaxCapacityBuffer) > 100:
+		return p, invalid("TargetValue must be positive, SchedulingBufferTime at most 3600, and MaxCapacityBuffer at most 100.")
+	case kind == "" || s.CustomizedLoadMetricSpecification != nil || s.CustomizedScalingMetricSpecification != nil || s.CustomizedCapacityMetricSpecification != nil:
+		return p, invalid("Predictive policies take predefined metrics: give a PredefinedMetricPairSpecification.")
+	case kind == "ALBRequestCount" && !labelled:
+		return p, invalid("ALBRequestCount needs a ResourceLabel such as app/NAME/ID/targetgroup/NAME/ID.")
+	case kind == "ALBRequestCount":
+		p.load = metric.Named("AWS/ApplicationELB", "RequestCount", "LoadBalancer", balancer, "TargetGroup", "targetgroup/"+group)
+	default:
+		if p.load = metric.Named("AWS/EC2", strings.TrimPrefix(kind, "ASG"), "AutoScalingGroupName", g.Name); kind == "ASGCPUUtilization" {
+			p.anHour = 360
+		}
+	}
+	return p, nil
+}
+
+// Forecaster is the control loop of predictive policies. Its keys are the groups that have one.
+type Forecaster struct{ Metrics metric.Store }
+
+// history remembers the load of past hours while forecasts are made of them.
+type history struct {
+	prediction
+	from  metric.Store
+	owner model.Owned
+	now   time.Time
+	sums  map[int64]metric.Sample
+}
+
+func (f Forecaster) history(g *model.ScalingGroup, p model.ScalingPolicy, now time.Time) (*history, error) {
+	how, err := predictionOf(g, kept[autoscaling.PutScalingPolicyType](p.Request).PredictiveScalingConfiguration)
+	return &history{how, f.Metrics, g.Owned, now, map[int64]metric.Sample{}}, err
+}
+
+func (h *history) sum(ctx context.Context, hour time.Time) (metric.Sample, error) {
+	total, known := h.sums[hour.Unix()]
+	if known || h.from == nil || hour.Add(time.Hour).After(h.now) {
+		return total, nil
+	}
+	all, err := h.from.Read(ctx, h.owner, h.load, hour, hour.Add(time.Hour))
+	for _, s := range all {
+		for _, x := range s.Samples {
+			total.Add(x)
+		}
+	}
+	h.sums[hour.Unix()] = total
+	return total, err
+}
+
+// forecast returns the load that is expected in an hour, and the capacity for it. That is the mean of the same hour on the same weekday of the last two weeks,
+// or, while those have no data, on all days that have. Without any there is none.
+func (h *history) forecast(ctx context.Context, hour time.Time) (load float64, capacity int64, known bool, err error) {
+	var weekly, daily metric.Sample
+	for back := 1; back <= daysBack; back++ {
+		then, err := h.sum(ctx, hour.Add(-time.Duration(back)*day))
+		if err != nil {
+			return 0, 0, false, err
+		}
+		if then.Count == 0 {
+			continue
+		}
+		if daily.Add(metric.One(hour, then.Sum)); back%7 == 0 {
+			weekly.Add(metric.One(hour, then.Sum))
+		}
+	}
+	of := cmp.Or(weekly, daily)
+	if of.Count == 0 {
+		return 0, 0, false, nil
+	}
+	load = of.Sum / of.Count / h.anHour
+	return load, int64(min(math.Ceil(load/h.target), maxInstances)), true, nil
+}
+
+// Keys yields the groups that have a predictive policy.
+func (Forecaster) Keys(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for g := range store.ScalingGroups.List(v) {
+			if len(predictive(g)) > 0 && !yield(g.ID) {
+				return
+			}
+		}
+	}
+}
+
+// predictive returns the requests that made a group's predictive policies.
+func predictive(g *model.ScalingGroup) (out []string) {
+	for _, p := range val(g).Policies {
+		if p.Type == model.PolicyPredictive {
+			out = append(out, p.Request)
+		}
+	}
+	return out
+}
+
+// Hint passes on a group whose predictive policies have changed.
+func (Forecaster) Hint(_ store.View, w store.Write, hint func(string)) {
+	if was, is, _ := store.ScalingGroups.In(w); is != nil && !slices.Equal(predictive(was), predictive(is)) {
+		hint(is.ID)
+	}
+}
+
+// Do has a group grow to what this hour needs, and ahead of the next by the policy's buffer. Other policies make it smaller again.
+func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	g, next := store.ScalingGroups.Get(db.Stale(), id), time.Duration(0)
+	for _, p := range val(g).Policies {
+		if p.Type != model.PolicyPredictive {
+			continue
+		}
+		h, err := f.history(g, p, now)
+		if err != nil {
+			return 0, err
+		}
+		need, soon := int64(0), now.Add(time.Duration(or(h.SchedulingBufferTime, 300))*time.Second)
+		for _, at := range []time.Time{now, soon} {
+			if !p.Off && val(h.Mode) == "ForecastAndScale" {
+				_, capacity, _, failed := h.forecast(ctx, at.Truncate(time.Hour))
+				need, err = max(need, capacity), cmp.Or(err, failed)
+			}
+			due := at.Truncate(time.Hour).Add(time.Hour).Sub(at)
+			next = min(cmp.Or(next, due), due)
+		}
+		if err == nil && (need != p.Needs || min(need, g.Max) > g.Desired) {
+			err = db.Update(ctx, meta, func(tx *store.Tx) error { return follow(tx, g, p.Name, h.prediction, need) })
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	return next, nil
+}
+
+// follow writes what a policy's forecast needs, and scales out to it.
+func follow(tx *store.Tx, of *model.ScalingGroup, policy string, how prediction, need int64) error {
+	g, p, err := findPolicy(tx, of.Owned, of.Name, policy)
+	if err != nil || p.Type != model.PolicyPredictive || g.Deleting {
+		return nil // it went meanwhile
+	}
+	if p.Needs = need; val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
+		g.Max = max(g.Max, min(need+need*val(how.MaxCapacityBuffer)/100, maxInstances))
+	}
+	if to := min(need, g.Max); to > g.Desired && g.Does("AlarmNotification") {
+		return scale(tx, g, p, to, "the forecast triggered")
+	}
+	return store.ScalingGroups.Put(tx, g)
+}
+
+func (f Forecaster) describe(c *action.Call, in *autoscaling.GetPredictiveScalingForecastType) (*autoscaling.GetPredictiveScalingForecastAnswer, error) {
+	g, p, err := findPolicy(c, owner(c), *in.AutoScalingGroupName, *in.PolicyName)
+	switch {
+	case err != nil:
+		return nil, err
+	case p.Type != model.PolicyPredictive:
+		return nil, invalid("The policy %s is not a predictive one.", p.Name)
+	case !in.EndTime.After(*in.StartTime) || in.EndTime.Sub(*in.StartTime) > 30*day:
+		return nil, invalid("EndTime must be after StartTime, by 30 days at most.")
+	}
+	h, err := f.history(g, *p, c.Now())
+	if err != nil {
+		return nil, err
+	}
+	loads := &autoscaling.LoadForecast{Timestamps: []time.Time{}, Values: []float64{}, MetricSpecification: h.MetricSpecifications[0]}
+	capacities := &autoscaling.CapacityForecast{Values: []float64{}}
+	for hour := in.StartTime.Add(time.Hour - 1).Truncate(time.Hour); hour.Before(*in.EndTime) && hour.Sub(c.Now()) < ahead; hour = hour.Add(time.Hour) {
+		load, capacity, known, err := h.forecast(c, hour)
+		if err != nil {
+			return nil, err
+		}
+		if known {
+			loads.Timestamps, loads.Values, capacities.Values = append(loads.Timestamps, hour), append(loads.Values, load), append(capacities.Values, float64(capacity))
+		}
+	}
+	capacities.Timestamps = loads.Timestamps
+	return &autoscaling.GetPredictiveScalingForecastAnswer{LoadForecast: []*autoscaling.LoadForecast{loads}, CapacityForecast: capacities, UpdateTime: new(c.Now())}, nil
+}

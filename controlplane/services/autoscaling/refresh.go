@@ -1,0 +1,203 @@
+package autoscaling
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// keptRefreshes of a group are shown.
+const keptRefreshes = 20
+
+func (a *API) registerRefreshes(r *registry) {
+	wire.Handle(r, writes("StartInstanceRefresh", groupResource), a.startRefresh)
+	wire.Handle(r, writes("CancelInstanceRefresh", groupResource), cancelRefresh)
+	wire.Handle(r, writes("RollbackInstanceRefresh", groupResource), rollBackRefresh)
+	wire.Handle(r, reads("DescribeInstanceRefreshes", groupResource), describeRefreshes)
+}
+
+func checkRange(h model.HealthyRange) error {
+	if h.Min < 0 || h.Min > 100 || h.Max < 100 || h.Max-h.Min > 100 {
+		return invalid("MinHealthyPercentage must be from 0 to 100 and MaxHealthyPercentage from 100 to 200, at most 100 apart.")
+	}
+	return nil
+}
+
+func desiredOf(in *autoscaling.StartInstanceRefreshType) *settings {
+	d := val(in.DesiredConfiguration)
+	return &settings{LaunchTemplate: d.LaunchTemplate, MixedInstancesPolicy: d.MixedInstancesPolicy}
+}
+
+func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshType) (*autoscaling.StartInstanceRefreshAnswer, error) {
+	id := ids.UUID()
+	return &autoscaling.StartInstanceRefreshAnswer{InstanceRefreshId: &id}, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		if g.Refreshing() != nil {
+			return apierr.New("InstanceRefreshInProgress", "An Instance Refresh is already in progress and blocks the execution of this Instance Refresh.")
+		}
+		r, err := readRefresh(c, g, in)
+		if err != nil {
+			return err
+		}
+		desired, p := *g, val(in.Preferences)
+		if namesSource(desiredOf(in)) {
+			if err := a.change(c, &desired, desiredOf(in)); err != nil {
+				return err
+			}
+			r.Launch, r.Mixed = desired.Launch, desired.Mixed
+		}
+		if r.AutoRollback && !reversible(g, &r) {
+			return invalid(irreversible)
+		}
+		for m := range store.ScalingInstances.By(c, "group", g.ID) {
+			switch {
+			case m.State.Ending(), val(p.SkipMatching) && matches(c, &desired, m):
+			case m.Protected && val(p.ScaleInProtectedInstances) == "Ignore", m.State == model.MemberStandby && val(p.StandbyInstances) == "Ignore":
+			default:
+				r.Old = append(r.Old, m.ID)
+			}
+		}
+		slices.Sort(r.Old)
+		r.ID, r.Total, r.Left = id, len(r.Old), len(r.Old)
+		g.Refreshes = append([]model.Refresh{r}, g.Refreshes[:min(len(g.Refreshes), keptRefreshes-1)]...)
+		return announce(c.Tx, g, nil, refreshEvent+"Started", map[string]string{"InstanceRefreshId": id})
+	})
+}
+
+func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartInstanceRefreshType) (r model.Refresh, err error) {
+	p, usual := val(in.Preferences), cmp.Or(g.Maintenance, rules.TerminateFirst)
+	r = model.Refresh{
+		Status: model.RefreshInProgress, Started: c.Now(), Moved: c.Now(), Healthy: model.HealthyRange{Min: or(p.MinHealthyPercentage, usual.Min), Max: or(p.MaxHealthyPercentage, usual.Max)},
+		Warmup: or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: val(p.AlarmSpecification).Alarms,
+		AutoRollback: val(p.AutoRollback), Protected: val(p.ScaleInProtectedInstances) == "Refresh", Standby: val(p.StandbyInstances) == "Terminate",
+	}
+	if len(r.Checkpoints) == 0 {
+		r.Checkpoints = []int64{100}
+	}
+	if !slices.IsSorted(r.Checkpoints) || r.Checkpoints[0] < 1 || slices.Max(r.Checkpoints) > 100 || r.Warmup < 0 || r.Delay < 0 {
+		return r, invalid("Checkpoints must be ascending percentages from 1 to 100, and times not negative.")
+	}
+	for _, name := range r.Alarms {
+		if alarm.Get(c, g.Owned, name) == nil {
+			return r, invalid("The alarm %s does not exist.", clip(name))
+		}
+	}
+	p.MinHealthyPercentage, p.InstanceWarmup, p.SkipMatching, p.AutoRollback = &r.Healthy.Min, &r.Warmup, new(val(p.SkipMatching)), &r.AutoRollback
+	r.Request, err = keep(autoscaling.InstanceRefresh{Preferences: &p, DesiredConfiguration: in.DesiredConfiguration})
+	return r, cmp.Or(err, checkRange(r.Healthy), allOf([]string{"Rolling"}, or(in.Strategy, "Rolling")),
+		allOf([]string{"Wait", "Ignore", "Refresh"}, or(p.ScaleInProtectedInstances, "Wait")), allOf([]string{"Wait", "Ignore", "Terminate"}, or(p.StandbyInstances, "Wait")))
+}
+
+// matches reports whether an instance is one that a group would launch now.
+func matches(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) bool {
+	return slices.ContainsFunc(optionsOf(g), func(o model.LaunchOption) bool {
+		from := cmp.Or(o.Launch, g.Launch)
+		if v, err := versionOf(r, from); err == nil {
+			from.Version = strconv.FormatInt(v.Number, 10)
+		}
+		return from == m.Launch && cmp.Or(o.Type, m.Type) == m.Type
+	})
+}
+
+const irreversible = "A refresh can be rolled back only if it has a desired configuration, and the group has a numbered version of its launch template."
+
+func reversible(g *model.ScalingGroup, r *model.Refresh) bool {
+	_, err := strconv.Atoi(g.Launch.Version)
+	return r.Launch != (model.LaunchSource{}) && (err == nil || g.Launch.Configuration != "")
+}
+
+const refreshEvent = "EC2 Auto Scaling Instance Refresh "
+
+var refreshEvents = map[string]string{
+	model.RefreshInProgress: "Checkpoint Reached", model.RefreshSuccessful: "Succeeded", model.RefreshFailed: "Failed", model.RefreshCancelled: "Cancelled",
+	model.RollbackInProgress: "Rollback Started", model.RollbackSuccessful: "Rollback Succeeded", model.RollbackFailed: "Rollback Failed",
+}
+
+// progress puts what a group's refresh has become into the group.
+func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
+	was, detail := g.Refreshes[0], map[string]string{"InstanceRefreshId": r.ID}
+	if r.Status == model.RefreshSuccessful {
+		*g = *g.Launching()
+	}
+	g.Refreshes = append([]model.Refresh{r}, g.Refreshes[1:]...)
+	if r.Status == was.Status {
+		passed := len(was.Checkpoints) - len(r.Checkpoints)
+		if passed == 0 {
+			return nil
+		}
+		detail["CheckpointPercentage"], detail["CheckpointDelay"] = fmt.Sprint(was.Checkpoints[passed-1]), fmt.Sprint(r.Delay)
+	}
+	return announce(tx, g, nil, refreshEvent+refreshEvents[r.Status], detail)
+}
+
+// editRefresh changes the refresh that goes on, and returns its id.
+func editRefresh(c *action.Call, group *string, change func(*model.ScalingGroup, *model.Refresh) error) (*string, error) {
+	var r model.Refresh
+	return &r.ID, edit(c, group, func(g *model.ScalingGroup) error {
+		if r = val(g.Refreshing()); r.ID == "" {
+			return apierr.New("ActiveInstanceRefreshNotFound", "No in progress or pending Instance Refresh found for Auto Scaling group %s", g.Name)
+		}
+		if err := change(g, &r); err != nil {
+			return err
+		}
+		return progress(c.Tx, g, r)
+	})
+}
+
+func cancelRefresh(c *action.Call, in *autoscaling.CancelInstanceRefreshType) (*autoscaling.CancelInstanceRefreshAnswer, error) {
+	id, err := editRefresh(c, in.AutoScalingGroupName, func(_ *model.ScalingGroup, r *model.Refresh) error {
+		r.Status, r.Reason, r.Ended, r.Old = model.RefreshCancelled, "Cancelled due to user request.", c.Now(), nil
+		return nil
+	})
+	return &autoscaling.CancelInstanceRefreshAnswer{InstanceRefreshId: id}, err
+}
+
+func rollBackRefresh(c *action.Call, in *autoscaling.RollbackInstanceRefreshType) (*autoscaling.RollbackInstanceRefreshAnswer, error) {
+	id, err := editRefresh(c, in.AutoScalingGroupName, func(g *model.ScalingGroup, r *model.Refresh) error {
+		if !reversible(g, r) {
+			return apierr.New("IrreversibleInstanceRefresh", irreversible)
+		}
+		if r.Status == model.RefreshInProgress {
+			r.Reason = "Rolled back due to user request."
+			rules.RollBack(Look(c, g.ID), r, c.Now())
+		}
+		return nil
+	})
+	return &autoscaling.RollbackInstanceRefreshAnswer{InstanceRefreshId: id}, err
+}
+
+func describeRefreshes(c *action.Call, in *autoscaling.DescribeInstanceRefreshesType) (*autoscaling.DescribeInstanceRefreshesAnswer, error) {
+	g, err := groupNamed(c, *in.AutoScalingGroupName)
+	if err != nil {
+		return nil, err
+	}
+	var all []*autoscaling.InstanceRefresh
+	for _, r := range g.Refreshes {
+		if !wanted(in.InstanceRefreshIds, r.ID) {
+			continue
+		}
+		x := kept[autoscaling.InstanceRefresh](r.Request)
+		x.InstanceRefreshId, x.AutoScalingGroupName, x.Status, x.StatusReason, x.StartTime, x.EndTime = &r.ID, &g.Name, &r.Status, str(r.Reason), &r.Started, ifTime(r.Ended)
+		x.InstancesToUpdate, x.PercentageComplete = new(int64(r.Left)), new(int64(100-100*r.Left/max(r.Total, 1)))
+		if r.Ended.IsZero() && r.Moved.After(c.Now()) {
+			x.StatusReason = new("It waits at a checkpoint until " + stamp(r.Moved) + ".")
+		}
+		all = append(all, x)
+	}
+	newest := func(r *autoscaling.InstanceRefresh) string {
+		return fmt.Sprintf("%020d %s", math.MaxInt64-r.StartTime.UnixNano(), *r.InstanceRefreshId)
+	}
+	rows, next, err := pageOf(c, "DescribeInstanceRefreshes", all, newest, in.MaxRecords, in.NextToken)
+	return &autoscaling.DescribeInstanceRefreshesAnswer{InstanceRefreshes: rows, NextToken: next}, err
+}

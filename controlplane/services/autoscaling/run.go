@@ -1,0 +1,313 @@
+package autoscaling
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"log/slog"
+	"strconv"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Runner makes groups what they are to be. Each step is written together with what it changes, so that nothing is launched twice,
+// whoever leads.
+type Runner struct {
+	// Registry has EC2's actions.
+	Registry *wire.Registry[*action.Call]
+	Log      *slog.Logger
+}
+
+var meta = store.Meta{Action: "AutoScaling", Actor: "autoscaling.amazonaws.com"}
+
+// Keys yields all groups.
+func (r *Runner) Keys(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for g := range store.ScalingGroups.List(v) {
+			if !yield(g.ID) {
+				return
+			}
+		}
+	}
+}
+
+// Hint passes on the group of a row that was written.
+func (r *Runner) Hint(v store.View, w store.Write, hint func(string)) {
+	if _, g, _ := store.ScalingGroups.In(w); g != nil {
+		hint(g.ID)
+	}
+	if _, m, _ := store.ScalingInstances.In(w); m != nil {
+		hint(m.Group)
+	}
+	instance := ""
+	if _, i, _ := store.Instances.In(w); i != nil {
+		instance = i.ID
+	}
+	if _, b, _ := store.Boots.In(w); b != nil {
+		instance = b.Instance
+	}
+	if was, is, ok := store.Targets.In(w); ok {
+		instance = val(cmp.Or(is, was)).Target
+	}
+	if instance != "" {
+		if m := store.ScalingInstances.Get(v, instance); m != nil {
+			hint(m.Group)
+		}
+	}
+}
+
+// failed is an error of a launch: what it wrote is undone, and the failure is noted afterwards.
+type failed struct {
+	zone string
+	err  error
+}
+
+// Error implements error.
+func (e *failed) Error() string { return e.zone + ": " + e.err.Error() }
+
+// Do does what is due of a group, and returns when there is more to do.
+func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	for {
+		g := Look(db.Stale(), id)
+		if g == nil {
+			return 0, nil
+		}
+		steps, again := rules.Next(g, now)
+		if len(steps) == 0 {
+			if again.IsZero() {
+				return 0, nil
+			}
+			return max(again.Sub(now), time.Second), nil
+		}
+		err := db.Update(ctx, meta, func(tx *store.Tx) error { return r.turn(ctx, tx, id, now) })
+		if f, ok := errors.AsType[*failed](err); ok {
+			r.Log.Warn("a group could not launch", "group", id, "zone", f.zone, "err", f.err)
+			err = db.Update(ctx, meta, func(tx *store.Tx) error { return setBack(tx, id, f, now) })
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+}
+
+// turn does the next steps of a group. One that may find no room comes alone.
+func (r *Runner) turn(ctx context.Context, tx *store.Tx, id string, now time.Time) error {
+	g := Look(tx, id)
+	if g == nil {
+		return nil
+	}
+	steps, _ := rules.Next(g, now)
+	c := &action.Call{Tx: tx, Context: ctx, Account: g.Account, Region: g.Region, Actor: meta.Actor, Identity: action.Identity{Account: g.Account, Region: g.Region, Service: "ec2", User: "root", Secure: true}}
+	for _, s := range steps {
+		var err error
+		switch {
+		case s.Do == rules.Launch:
+			err = r.launch(c, g, s, now)
+		case s.Do == rules.Wake:
+			err = r.wake(c, g, s, now)
+		case s.Instance == "":
+			err = changeGroup(tx, *store.ScalingGroups.Get(tx, id), s, now)
+		default:
+			err = changeMember(tx, g, s, now)
+		}
+		if err != nil && (s.Do == rules.Launch || s.Do == rules.Wake) {
+			return &failed{s.Zone, err}
+		} else if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func changeGroup(tx *store.Tx, g model.ScalingGroup, s rules.Step, now time.Time) error {
+	switch s.Do {
+	case rules.Remove:
+		return removeGroup(tx, &g)
+	case rules.Recover:
+		g.Setbacks = rules.Recovered(&g, s.Zone)
+	case rules.RemovePool:
+		g.Pool = model.WarmPool{}
+	case rules.Cool:
+		g.Cooling, g.Cooled = 0, rules.After(now, g.Cooling)
+	case rules.Schedule:
+		runSchedule(&g, s.Name, now)
+	case rules.Progress:
+		if err := progress(tx, &g, *s.Refresh); err != nil {
+			return err
+		}
+	}
+	return store.ScalingGroups.Put(tx, &g)
+}
+
+func changeMember(tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) error {
+	row, m := *store.ScalingGroups.Get(tx, g.ID), *store.ScalingInstances.Get(tx, s.Instance)
+	switch s.Do {
+	case rules.Move:
+		if s.To == model.WarmedPending {
+			return depart(tx, &row, &m, s.To, "Moving EC2 instance to the warm pool: ", row.Cause)
+		}
+		return move(tx, &row, &m, s.To, now)
+	case rules.Expire:
+		return release(tx, &m, s.Name, hookNamed(&row, s.Name).Continue)
+	case rules.Condemn:
+		m.Unhealthy = s.Why
+	case rules.Terminate:
+		if seen := observe(tx, &row, &m); m.Unhealthy != "" && m.Unhealthy != byUser && rules.Short(&seen, now) {
+			row.Setbacks = rules.Failed(&row, m.Zone, true, now)
+			if err := store.ScalingGroups.Put(tx, &row); err != nil {
+				return err
+			}
+		}
+		cause := fmt.Sprintf("At %s an instance was taken out of service in response to %s.", stamp(now), s.Why)
+		if s.Why == rules.Difference {
+			cause = fmt.Sprintf("%s At %s an instance was taken out of service in response to %s, shrinking the capacity from %d to %d. At %[2]s instance %[6]s was selected for termination.", row.Cause, stamp(now), s.Why, capacity(g), row.Desired, m.ID)
+		}
+		return leave(tx, &row, &m, cause)
+	case rules.End:
+		return lifecycle.Terminate(tx, store.Instances.Get(tx, m.ID), false)
+	case rules.Forget:
+		var err error
+		if m.State == model.MemberDetaching {
+			err = setGroupTag(tx, m.ID, "")
+		} else {
+			err = announce(tx, &row, &m, "EC2 Instance Terminate Successful", map[string]string{"ActivityId": m.Activity})
+		}
+		return errors.Join(err, finish(tx, m.Activity, ""), store.ScalingInstances.Delete(tx, m.ID))
+	}
+	return store.ScalingInstances.Put(tx, &m)
+}
+
+// capacity counts the units that are in service, or on their way there.
+func capacity(g *rules.Group) (n int) {
+	for _, m := range g.Members {
+		if m.State.Counts() {
+			n += m.Units()
+		}
+	}
+	return n
+}
+
+// ec2 calls one of EC2's actions.
+func (r *Runner) ec2(c *action.Call, name string, in wire.Input) (wire.Output, error) {
+	a, err := r.Registry.Find(wire.EC2, name)
+	if err != nil {
+		return nil, err
+	}
+	return a.Call(c, in)
+}
+
+// launch makes instances of the first sort that there is room for, as RunInstances does.
+func (r *Runner) launch(c *action.Call, g *rules.Group, s rules.Step, now time.Time) (noRoom error) {
+	settings := g.Launching()
+	for _, option := range optionsOf(settings) {
+		in, from, err := order(c, settings, s.Zone, s.Count, option)
+		if err != nil {
+			return err
+		}
+		if s.Spot {
+			in.InstanceMarketOptions = spotAt(settings.Mixed.MaxPrice)
+		}
+		out, err := r.ec2(c, "RunInstances", in)
+		if apierr.Is(err, "InsufficientInstanceCapacity") || apierr.Is(err, "SpotMaxPriceTooLow") { // nothing was written
+			noRoom = err
+			continue
+		} else if err != nil {
+			return err
+		}
+		return launched(c.Tx, g, s, out.(*gen.Reservation).Instances, model.ScalingInstance{Launch: from, Weight: option.Weight, State: s.To, Since: now, Joined: now})
+	}
+	return noRoom
+}
+
+// launched puts new instances into their group.
+func launched(tx *store.Tx, g *rules.Group, s rules.Step, made []*gen.Instance, like model.ScalingInstance) error {
+	row := *g.ScalingGroup
+	if b := rules.Failing(&row, s.Zone); b != nil && !b.Died {
+		row.Setbacks = rules.Recovered(&row, s.Zone)
+		if err := store.ScalingGroups.Put(tx, &row); err != nil {
+			return err
+		}
+	}
+	what, cause := "Launching a new EC2 instance: ", fmt.Sprintf("At %s an instance was started in response to %s", stamp(tx.Now()), s.Why)
+	if s.To.Warmed() {
+		what = "Launching a new EC2 instance into warm pool: "
+	} else if s.Why == rules.Difference {
+		cause = fmt.Sprintf("%s %s, increasing the capacity from %d to %d", row.Cause, cause, capacity(g), capacity(g)+len(made)*like.Units())
+	}
+	for _, x := range made {
+		if err := join(tx, &row, store.Instances.Get(tx, *x.InstanceId), like, what, cause+"."); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wake starts an instance of the warm pool.
+func (r *Runner) wake(c *action.Call, g *rules.Group, s rules.Step, now time.Time) error {
+	if _, err := r.ec2(c, "StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{s.Instance}}); err != nil {
+		return err
+	}
+	m := *store.ScalingInstances.Get(c, s.Instance)
+	m.State, m.Since, m.Origin = model.MemberPending, now, model.PlacePool
+	return record(c.Tx, g.ScalingGroup, &m, "Launching a new EC2 instance from warm pool: ", fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(now), rules.Difference))
+}
+
+// setBack notes a launch that failed, which says when the zone is tried again.
+func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
+	g := store.ScalingGroups.Get(tx, id)
+	if g == nil {
+		return nil
+	}
+	next := *g
+	next.Setbacks = rules.Failed(g, f.zone, false, now)
+	why := f.err.Error()
+	if e, ok := errors.AsType[*apierr.Error](f.err); ok {
+		why = e.Message
+	}
+	a := begin(tx, g, &model.ScalingInstance{Zone: f.zone}, "Launching a new EC2 instance.  Status Reason: "+why, fmt.Sprintf("%s At %s an instance was started in response to a difference between desired and actual capacity.", g.Cause, tx.Now().UTC().Format(time.RFC3339)))
+	a.Ended = a.Began
+	a.Failure = fmt.Sprintf("%s Launching EC2 instance failed. The zone %s is tried again at %s.", why, f.zone, rules.Failing(&next, f.zone).Until.UTC().Format(time.RFC3339))
+	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a), notify(tx, g, launchFailed, a))
+}
+
+// observe returns an instance of a group with what EC2 and load balancers know about it.
+func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) rules.Member {
+	out := rules.Member{ScalingInstance: m, EC2: model.StateTerminated, Launched: m.Joined, Ended: true}
+	number, _ := strconv.ParseInt(m.Launch.Version, 10, 64)
+	if v := store.LaunchTemplateVersions.Get(r, store.TemplateVersion(m.Launch.Template, number)); v != nil {
+		out.Source = v.Created
+	}
+	if l := configurationNamed(r, m.Owned, m.Launch.Configuration); l != nil {
+		out.Source = l.Created
+	}
+	i := store.Instances.Get(r, m.ID)
+	if i == nil {
+		return out
+	}
+	out.EC2, out.Launched = lifecycle.State(r, i), i.Created
+	out.Ended = model.StateReasonOf(i).Code == "Client.UserInitiatedShutdown"
+	out.Spot, out.AtRisk = i.Spot.Request != "", !i.Spot.AtRisk.IsZero()
+	out.Impaired, out.Lost = lifecycle.ImpairedSince(r, i), !val(store.Hosts.Get(r, val(lifecycle.Boot(r, i)).Host)).Up
+	for _, group := range g.TargetGroups {
+		switch balancing.HealthOf(r, group, m.ID).State {
+		case balancing.Initial:
+			out.Unchecked = true
+		case balancing.Unhealthy:
+			out.Failing = true
+		case balancing.Draining:
+			out.Draining = true
+		}
+	}
+	return out
+}

@@ -1,0 +1,186 @@
+package autoscaling
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	_ "time/tzdata" // whichever server leads knows every zone
+
+	"github.com/robfig/cron/v3"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+const maxSchedules = 125
+
+func registerSchedules(r *registry) {
+	wire.Handle(r, writes("PutScheduledUpdateGroupAction", groupResource), putSchedule)
+	wire.Handle(r, writes("DeleteScheduledAction", groupResource), deleteSchedule)
+	wire.Handle(r, writes("BatchPutScheduledUpdateGroupAction", groupResource), putSchedules)
+	wire.Handle(r, writes("BatchDeleteScheduledAction", groupResource), deleteSchedules)
+	wire.Handle(r, reads("DescribeScheduledActions", groupResource), describeSchedules)
+}
+
+// sunday turns the 7 that Unix allows for it into the 0 that the parser wants.
+var sunday = strings.NewReplacer("-7", "-6,0", "/7", "/7", "7", "0")
+
+// recurs returns the first time after another at which an action recurs; zero is never.
+func recurs(s model.ScheduledAction, after time.Time) time.Time {
+	fields := strings.Fields(s.Recurrence)
+	zone, err := time.LoadLocation(s.TimeZone)
+	if err != nil || len(fields) != 5 || len(s.Recurrence) > 255 || s.TimeZone == "Local" {
+		return time.Time{}
+	}
+	fields[4] = sunday.Replace(fields[4])
+	times, err := cron.NewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow).Parse(strings.Join(fields, " "))
+	if err != nil {
+		return time.Time{}
+	}
+	return times.Next(after.In(zone)).UTC()
+}
+
+func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionType) (*autoscaling.PutScheduledUpdateGroupActionResult, error) {
+	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		s := model.ScheduledAction{
+			ID: ids.UUID(), Name: *in.ScheduledActionName, End: val(in.EndTime), Recurrence: val(in.Recurrence), TimeZone: val(in.TimeZone),
+			Min: or(in.MinSize, -1), Max: or(in.MaxSize, -1), Desired: or(in.DesiredCapacity, -1),
+		}
+		s.Next = or(cmp.Or(in.StartTime, in.Time), recurs(s, c.Now()))
+		if n := scheduleNamed(g, s.Name); n >= 0 {
+			s.ID = g.Schedules[n].ID
+		}
+		g.Schedules = append(without(g.Schedules, func(o model.ScheduledAction) bool { return o.ID == s.ID }), s)
+		switch {
+		case s.Recurrence != "" && recurs(s, c.Now()).IsZero():
+			return invalid("Given recurrence string: %s is invalid. It has five fields, such as '30 8 * * 1-5', and a time zone is such as Europe/Berlin.", clip(s.Recurrence))
+		case !s.Next.After(c.Now()):
+			return invalid("A scheduled action needs a recurrence, or a start time that is not in the past.")
+		case !s.End.IsZero() && s.End.Before(s.Next):
+			return invalid("Given end time must be after start time.")
+		case cmp.Or(in.MinSize, in.MaxSize, in.DesiredCapacity) == nil:
+			return invalid("At least one of max, min or desired must be specified.")
+		case len(g.Schedules) > maxSchedules:
+			return apierr.New("LimitExceeded", "A group may have at most %d scheduled actions.", maxSchedules)
+		}
+		return cmp.Or(checkName(s.Name), checkName(cmp.Or(s.TimeZone, "UTC")), resized(&model.ScalingGroup{Min: val(in.MinSize), Max: or(in.MaxSize, maxInstances)}, in.DesiredCapacity))
+	})
+}
+
+func scheduleNamed(g *model.ScalingGroup, name string) int {
+	return slices.IndexFunc(g.Schedules, func(s model.ScheduledAction) bool { return s.Name == name })
+}
+
+// ifSet is nil for -1.
+func ifSet(n int64) *int64 {
+	if n < 0 {
+		return nil
+	}
+	return &n
+}
+
+// runSchedule does an action that is due, unless those are suspended, and moves it to its next time. A bound that it sets takes the other along.
+func runSchedule(g *model.ScalingGroup, name string, now time.Time) {
+	s := g.Schedules[scheduleNamed(g, name)]
+	if was := g.Desired; g.Does("ScheduledActions") {
+		g.Max = or(ifSet(s.Max), max(g.Max, s.Min))
+		g.Min = or(ifSet(s.Min), min(g.Min, g.Max))
+		g.Desired = max(g.Min, min(or(ifSet(s.Desired), was), g.Max))
+		g.Cause = fmt.Sprintf("At %s the scheduled action %s set min: %d, max: %d, changing the desired capacity from %d to %d.", stamp(now), name, g.Min, g.Max, was, g.Desired)
+	}
+	g.Schedules = without(g.Schedules, func(o model.ScheduledAction) bool { return o.ID == s.ID })
+	if s.Next = recurs(s, now); !s.Next.IsZero() && (s.End.IsZero() || !s.Next.After(s.End)) {
+		g.Schedules = append(g.Schedules, s)
+	}
+}
+
+func deleteSchedule(c *action.Call, in *autoscaling.DeleteScheduledActionType) (*autoscaling.DeleteScheduledActionResult, error) {
+	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		n := scheduleNamed(g, *in.ScheduledActionName)
+		if n < 0 {
+			return invalid("Scheduled action name not found - %s", clip(*in.ScheduledActionName))
+		}
+		g.Schedules = slices.Concat(g.Schedules[:n], g.Schedules[n+1:])
+		return nil
+	})
+}
+
+// batch does up to 50 things to a group's schedule, each of which may be refused alone.
+func batch(c *action.Call, group *string, n int, do func(k int) (name *string, err error)) ([]*autoscaling.FailedScheduledUpdateGroupActionRequest, error) {
+	if _, err := groupNamed(c, *group); err != nil {
+		return nil, err
+	}
+	if n > 50 {
+		return nil, invalid("A batch has 50 scheduled actions at most.")
+	}
+	refused := []*autoscaling.FailedScheduledUpdateGroupActionRequest{}
+	for k := range n {
+		name, err := do(k)
+		if e, ok := errors.AsType[*apierr.Error](err); ok {
+			refused = append(refused, &autoscaling.FailedScheduledUpdateGroupActionRequest{ScheduledActionName: name, ErrorCode: &e.Code, ErrorMessage: &e.Message})
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return refused, nil
+}
+
+func putSchedules(c *action.Call, in *autoscaling.BatchPutScheduledUpdateGroupActionType) (*autoscaling.BatchPutScheduledUpdateGroupActionAnswer, error) {
+	refused, err := batch(c, in.AutoScalingGroupName, len(in.ScheduledUpdateGroupActions), func(k int) (*string, error) {
+		s := in.ScheduledUpdateGroupActions[k]
+		_, err := putSchedule(c, &autoscaling.PutScheduledUpdateGroupActionType{
+			AutoScalingGroupName: in.AutoScalingGroupName, ScheduledActionName: s.ScheduledActionName, StartTime: s.StartTime, EndTime: s.EndTime, Recurrence: s.Recurrence,
+			TimeZone: s.TimeZone, MinSize: s.MinSize, MaxSize: s.MaxSize, DesiredCapacity: s.DesiredCapacity,
+		})
+		return s.ScheduledActionName, err
+	})
+	return &autoscaling.BatchPutScheduledUpdateGroupActionAnswer{FailedScheduledUpdateGroupActions: refused}, err
+}
+
+func deleteSchedules(c *action.Call, in *autoscaling.BatchDeleteScheduledActionType) (*autoscaling.BatchDeleteScheduledActionAnswer, error) {
+	refused, err := batch(c, in.AutoScalingGroupName, len(in.ScheduledActionNames), func(k int) (*string, error) {
+		name := &in.ScheduledActionNames[k]
+		_, err := deleteSchedule(c, &autoscaling.DeleteScheduledActionType{AutoScalingGroupName: in.AutoScalingGroupName, ScheduledActionName: name})
+		return name, err
+	})
+	return &autoscaling.BatchDeleteScheduledActionAnswer{FailedScheduledActions: refused}, err
+}
+
+func describeSchedules(c *action.Call, in *autoscaling.DescribeScheduledActionsType) (*autoscaling.ScheduledActionsType, error) {
+	groups, err := groupsNamed(c, in.AutoScalingGroupName)
+	if err != nil {
+		return nil, err
+	}
+	var all []*autoscaling.ScheduledUpdateGroupAction
+	for _, g := range groups {
+		for _, s := range g.Schedules {
+			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(val(in.StartTime)) || s.Next.After(or(in.EndTime, s.Next))) {
+				continue
+			}
+			all = append(all, &autoscaling.ScheduledUpdateGroupAction{
+				AutoScalingGroupName: &g.Name, ScheduledActionName: &s.Name, Time: &s.Next, StartTime: &s.Next, EndTime: ifTime(s.End), Recurrence: str(s.Recurrence), TimeZone: str(s.TimeZone),
+				ScheduledActionARN: new(arn(g.Owned, "scheduledUpdateGroupAction", s.ID) + ":autoScalingGroupName/" + g.Name + ":scheduledActionName/" + s.Name),
+				MinSize:            ifSet(s.Min), MaxSize: ifSet(s.Max), DesiredCapacity: ifSet(s.Desired),
+			})
+		}
+	}
+	rows, next, err := pageOf(c, "DescribeScheduledActions", all, func(s *autoscaling.ScheduledUpdateGroupAction) string {
+		return store.Key(*s.AutoScalingGroupName, *s.ScheduledActionName)
+	}, in.MaxRecords, in.NextToken)
+	return &autoscaling.ScheduledActionsType{ScheduledUpdateGroupActions: rows, NextToken: next}, err
+}
+
+func ifTime(t time.Time) *time.Time {
+	if t.IsZero() {
+		return nil
+	}
+	return &t
+}

@@ -1,0 +1,135 @@
+package autoscaling
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// This file has a group's switches, which are its processes and metrics, and the lists of what there is.
+
+var processes = []string{"AZRebalance", "AddToLoadBalancer", "AlarmNotification", "HealthCheck", "InstanceRefresh", "Launch", "ReplaceUnhealthy", "ScheduledActions", "Terminate"}
+
+const granularity = "1Minute"
+
+var metricNames = strings.Fields(`GroupMinSize GroupMaxSize GroupDesiredCapacity
+	GroupInServiceInstances GroupPendingInstances GroupStandbyInstances GroupTerminatingInstances GroupTotalInstances
+	GroupInServiceCapacity GroupPendingCapacity GroupStandbyCapacity GroupTerminatingCapacity GroupTotalCapacity
+	WarmPoolMinSize WarmPoolDesiredCapacity WarmPoolPendingCapacity WarmPoolTerminatingCapacity WarmPoolWarmedCapacity WarmPoolTotalCapacity
+	GroupAndWarmPoolDesiredCapacity GroupAndWarmPoolTotalCapacity`)
+
+func registerSettings(r *registry) {
+	wire.Handle(r, writes("SuspendProcesses", groupResource), func(c *action.Call, in *autoscaling.ScalingProcessQuery) (*autoscaling.SuspendProcessesResult, error) {
+		return nil, suspend(c, in, "User suspended at "+stamp(c.Now()))
+	})
+	wire.Handle(r, writes("ResumeProcesses", groupResource), func(c *action.Call, in *autoscaling.ScalingProcessQuery) (*autoscaling.ResumeProcessesResult, error) {
+		return nil, suspend(c, in, "")
+	})
+	wire.Handle(r, writes("EnableMetricsCollection", groupResource), enableMetrics)
+	wire.Handle(r, writes("DisableMetricsCollection", groupResource), disableMetrics)
+	wire.Handle(r, reads("DescribeScalingProcessTypes", "*"), func(*action.Call, *autoscaling.DescribeScalingProcessTypesRequest) (*autoscaling.ProcessesType, error) {
+		out := new(autoscaling.ProcessesType)
+		for _, name := range processes {
+			out.Processes = append(out.Processes, &autoscaling.ProcessType{ProcessName: &name})
+		}
+		return out, nil
+	})
+	wire.Handle(r, reads("DescribeMetricCollectionTypes", "*"), func(*action.Call, *autoscaling.DescribeMetricCollectionTypesRequest) (*autoscaling.DescribeMetricCollectionTypesAnswer, error) {
+		out := &autoscaling.DescribeMetricCollectionTypesAnswer{Granularities: []*autoscaling.MetricGranularityType{{Granularity: new(granularity)}}}
+		for _, name := range metricNames {
+			out.Metrics = append(out.Metrics, &autoscaling.MetricCollectionType{Metric: &name})
+		}
+		return out, nil
+	})
+	wire.Handle(r, reads("DescribeTerminationPolicyTypes", "*"), func(*action.Call, *autoscaling.DescribeTerminationPolicyTypesRequest) (*autoscaling.DescribeTerminationPolicyTypesAnswer, error) {
+		return &autoscaling.DescribeTerminationPolicyTypesAnswer{TerminationPolicyTypes: rules.TerminationPolicies()}, nil
+	})
+	wire.Handle(r, reads("DescribeAccountLimits", "*"), func(c *action.Call, _ *autoscaling.DescribeAccountLimitsRequest) (*autoscaling.DescribeAccountLimitsAnswer, error) {
+		own := store.Key(c.Account, c.Region, "")
+		return &autoscaling.DescribeAccountLimitsAnswer{
+			MaxNumberOfAutoScalingGroups: new(int64(maxGroups)), NumberOfAutoScalingGroups: new(int64(store.ScalingGroups.Count(c, "name", own))),
+			MaxNumberOfLaunchConfigurations: new(int64(maxConfigurations)), NumberOfLaunchConfigurations: new(int64(store.LaunchConfigurations.Count(c, "name", own))),
+		}, nil
+	})
+}
+
+// allOf refuses values that are not among the known ones.
+func allOf(known []string, said ...string) error {
+	for _, s := range said {
+		if !slices.Contains(known, s) {
+			return invalid("'%s' is not valid. Valid values are: %s.", clip(s), strings.Join(known, ", "))
+		}
+	}
+	return nil
+}
+
+// suspend suspends processes, or without a reason resumes them.
+func suspend(c *action.Call, in *autoscaling.ScalingProcessQuery, reason string) error {
+	return edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		next := map[string]string{}
+		for _, name := range processes {
+			if next[name] = g.Suspended[name]; wanted(in.ScalingProcesses, name) {
+				next[name] = reason
+			}
+		}
+		maps.DeleteFunc(next, func(_, reason string) bool { return reason == "" })
+		if r := g.Refreshing(); r != nil && !g.Does("InstanceRefresh") && r.Moved.Before(c.Now()) { // a pause is no stall
+			g.Refreshes = slices.Clone(g.Refreshes)
+			g.Refreshing().Moved = c.Now()
+		}
+		g.Suspended = next
+		return allOf(processes, in.ScalingProcesses...)
+	})
+}
+
+func enableMetrics(c *action.Call, in *autoscaling.EnableMetricsCollectionQuery) (*autoscaling.EnableMetricsCollectionResult, error) {
+	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		g.Metrics = without(metricNames, func(name string) bool { return !wanted(in.Metrics, name) && !slices.Contains(g.Metrics, name) })
+		return cmp.Or(allOf(metricNames, in.Metrics...), allOf([]string{granularity}, *in.Granularity))
+	})
+}
+
+func disableMetrics(c *action.Call, in *autoscaling.DisableMetricsCollectionQuery) (*autoscaling.DisableMetricsCollectionResult, error) {
+	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
+		g.Metrics = without(g.Metrics, func(name string) bool { return wanted(in.Metrics, name) })
+		return allOf(metricNames, in.Metrics...)
+	})
+}
+
+// Gauges reports the metrics that groups have enabled.
+func Gauges(r store.Reader, set metric.Gauge) {
+	for g := range store.ScalingGroups.List(r) {
+		if len(g.Metrics) == 0 {
+			continue
+		}
+		n := map[string]int{
+			"GroupMinSize": int(g.Min), "GroupMaxSize": int(g.Max), "GroupDesiredCapacity": int(g.Desired),
+			"WarmPoolMinSize": int(g.Pool.Min), "WarmPoolDesiredCapacity": rules.PoolSize(g), "GroupAndWarmPoolDesiredCapacity": int(g.Desired) + rules.PoolSize(g),
+		}
+		for m := range store.ScalingInstances.By(r, "group", g.ID) {
+			state, _, _ := strings.Cut(strings.TrimPrefix(string(m.State), "Warmed:"), ":")
+			place := "Group"
+			if m.State.Warmed() {
+				if place = "WarmPool"; state != "Pending" && state != "Terminating" {
+					state = "Warmed"
+				}
+			}
+			for _, name := range []string{place + state, place + "Total", "GroupAndWarmPoolTotal"} {
+				n[name+"Instances"]++
+				n[name+"Capacity"] += m.Units()
+			}
+		}
+		for _, name := range g.Metrics {
+			set(g.Owned, metric.Named("AWS/AutoScaling", name, "AutoScalingGroupName", g.Name), n[name])
+		}
+	}
+}

@@ -1,0 +1,115 @@
+package autoscaling
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func registerTags(r *registry) {
+	wire.Handle(r, writes("CreateOrUpdateTags", groupResource), func(c *action.Call, in *autoscaling.CreateOrUpdateTagsType) (*autoscaling.CreateOrUpdateTagsResult, error) {
+		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) (err error) {
+			g.Tags, err = tagged(g.Tags, []*autoscaling.Tag{t}, g.Name)
+			return err
+		})
+	})
+	wire.Handle(r, writes("DeleteTags", groupResource), func(c *action.Call, in *autoscaling.DeleteTagsType) (*autoscaling.DeleteTagsResult, error) {
+		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) error {
+			g.Tags = without(g.Tags, func(o model.ScalingTag) bool { return o.Key == *t.Key })
+			return nil
+		})
+	})
+	wire.Handle(r, reads("DescribeTags", groupResource), describeTags)
+}
+
+func eachTag(c *action.Call, tags []*autoscaling.Tag, change func(*model.ScalingGroup, *autoscaling.Tag) error) error {
+	if len(tags) > maxTags {
+		return invalid("A request may have at most %d tags.", maxTags)
+	}
+	for _, t := range tags {
+		if err := edit(c, t.ResourceId, func(g *model.ScalingGroup) error { return change(g, t) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscaling.TagsType, error) {
+	names := []string{"auto-scaling-group", "key", "value", "propagate-at-launch"}
+	if len(in.Filters) > maxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, val(f.Name)) }) {
+		return nil, invalid("There may be %d filters, of these types: %s.", maxTags, strings.Join(names, ", "))
+	}
+	var all []*autoscaling.TagDescription
+	groups, _ := groupsNamed(c, nil)
+	for _, g := range groups {
+		for _, t := range g.Tags {
+			all = append(all, toTag(g, t))
+		}
+	}
+	rows, next, err := pageOf(c, "DescribeTags", without(all, func(t *autoscaling.TagDescription) bool {
+		values := []string{*t.ResourceId, *t.Key, *t.Value, strconv.FormatBool(*t.PropagateAtLaunch)}
+		return slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !wanted(f.Values, values[slices.Index(names, *f.Name)]) })
+	}), func(t *autoscaling.TagDescription) string { return store.Key(*t.ResourceId, *t.Key) }, in.MaxRecords, in.NextToken)
+	return &autoscaling.TagsType{Tags: rows, NextToken: next}, err
+}
+
+// tagged returns tags with others set.
+func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]model.ScalingTag, error) {
+	out := slices.Clone(tags)
+	for _, t := range said {
+		key, value := *t.Key, val(t.Value)
+		switch {
+		case t.ResourceId != nil && *t.ResourceId != group:
+			return nil, invalid("The tag %s is for another resource, %s.", clip(key), clip(*t.ResourceId))
+		case t.ResourceType != nil && *t.ResourceType != "auto-scaling-group":
+			return nil, invalid("Invalid resource type %s: tags are for an auto-scaling-group.", clip(*t.ResourceType))
+		case key == "" || len(key) > 128 || len(value) > 256:
+			return nil, invalid("A tag has a key of 1 to 128 characters and a value of up to 256.")
+		case strings.HasPrefix(strings.ToLower(key), "aws:"):
+			return nil, invalid("Tag keys that begin with aws: are reserved.")
+		}
+		out = slices.DeleteFunc(out, func(o model.ScalingTag) bool { return o.Key == key })
+		out = append(out, model.ScalingTag{Key: key, Value: value, Propagate: val(t.PropagateAtLaunch)})
+	}
+	if len(out) > maxTags {
+		return nil, invalid("A group may have at most %d tags.", maxTags)
+	}
+	slices.SortFunc(out, func(a, b model.ScalingTag) int { return strings.Compare(a.Key, b.Key) })
+	return out, nil
+}
+
+func toTag(g *model.ScalingGroup, t model.ScalingTag) *autoscaling.TagDescription {
+	return &autoscaling.TagDescription{ResourceId: &g.Name, ResourceType: new("auto-scaling-group"), Key: &t.Key, Value: &t.Value, PropagateAtLaunch: &t.Propagate}
+}
+
+// tagFilter is what a request's filters leave of groups.
+func tagFilter(filters []*autoscaling.Filter) (func(*model.ScalingGroup) bool, error) {
+	for _, f := range filters {
+		if name := val(f.Name); name != "tag-key" && name != "tag-value" && !strings.HasPrefix(name, "tag:") {
+			return nil, invalid("Filter type %s is not correct. Allowed Filter types are: tag-key, tag-value and tag:<key>", clip(name))
+		}
+	}
+	return func(g *model.ScalingGroup) bool {
+		for _, f := range filters {
+			if !slices.ContainsFunc(g.Tags, func(t model.ScalingTag) bool {
+				switch name := *f.Name; name {
+				case "tag-key":
+					return slices.Contains(f.Values, t.Key)
+				case "tag-value":
+					return slices.Contains(f.Values, t.Value)
+				default:
+					return t.Key == strings.TrimPrefix(name, "tag:") && slices.Contains(f.Values, t.Value)
+				}
+			}) {
+				return false
+			}
+		}
+		return true
+	}, nil
+}

@@ -1,0 +1,111 @@
+package autoscaling
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// A policy that tracks a target adds instances after three periods above it, and removes some after fifteen below nine tenths of it.
+const periodsHigh, periodsLow, lowShare = 3, 15, 0.9
+
+// track makes the alarms of such a policy.
+func track(c *action.Call, g *model.ScalingGroup, p *model.ScalingPolicy, in *autoscaling.TargetTrackingConfiguration) (err error) {
+	if in == nil || val(in.TargetValue) <= 0 || (in.PredefinedMetricSpecification == nil) == (in.CustomizedMetricSpecification == nil) {
+		return invalid("Target tracking needs a positive TargetValue, and either a predefined or a customized metric.")
+	}
+	a := model.Alarm{Owned: g.Owned, OnAlarm: []string{policyARN(g, *p)}, Description: "DO NOT EDIT OR DELETE. For TargetTrackingScaling policy " + policyARN(g, *p) + "."}
+	if in.PredefinedMetricSpecification != nil {
+		a.Queries, err = predefined(g, in.PredefinedMetricSpecification)
+	} else {
+		a.Queries, a.Of, err = customized(c, in.CustomizedMetricSpecification)
+	}
+	if err != nil {
+		return err
+	}
+	p.Target, p.Period, p.High = *in.TargetValue, int64(metric.Request{Queries: a.Queries}.Period()), "TargetTracking-"+g.Name+"-AlarmHigh-"+ids.UUID()
+	a.Name, a.Compare, a.Limit, a.N = p.High, "GreaterThanThreshold", p.Target, periodsHigh
+	if err := alarm.Put(c.Tx, a); err != nil || val(in.DisableScaleIn) {
+		return err
+	}
+	p.Low = "TargetTracking-" + g.Name + "-AlarmLow-" + ids.UUID()
+	a.Name, a.Compare, a.Limit, a.N = p.Low, "LessThanThreshold", lowShare*p.Target, periodsLow
+	return alarm.Put(c.Tx, a)
+}
+
+func removeAlarms(tx *store.Tx, g *model.ScalingGroup, p model.ScalingPolicy) error {
+	return errors.Join(alarm.Remove(tx, g.Owned, p.High), alarm.Remove(tx, g.Owned, p.Low))
+}
+
+// trackedNeed returns how far a group may shrink: only when all of its targets are undershot, and no further than any of them needs.
+func trackedNeed(r store.Reader, g *model.ScalingGroup) (need int64) {
+	state := func(name string) string { return val(alarm.Get(r, g.Owned, name)).State }
+	for _, p := range g.Policies {
+		switch {
+		case p.Off || p.Type != model.PolicyTracking:
+		case state(p.Low) == model.AlarmFires:
+			need = max(need, min(p.Needs, g.Desired))
+		case p.Low != "" || state(p.High) == model.AlarmFires:
+			return g.Desired
+		}
+	}
+	return need
+}
+
+func predefined(g *model.ScalingGroup, in *autoscaling.PredefinedMetricSpecification) ([]model.MetricQuery, error) {
+	kind := val(in.PredefinedMetricType)
+	if name, ok := strings.CutPrefix(kind, "ASGAverage"); ok || kind != "ALBRequestCountPerTarget" {
+		err := allOf([]string{"ASGAverageCPUUtilization", "ASGAverageNetworkIn", "ASGAverageNetworkOut", "ALBRequestCountPerTarget"}, kind)
+		return []model.MetricQuery{{Metric: metric.Named("AWS/EC2", name, "AutoScalingGroupName", g.Name), Stat: "Average", Period: 60}}, err
+	}
+	of, group, ok := strings.Cut(val(in.ResourceLabel), "/targetgroup/")
+	if !ok {
+		return nil, invalid("ALBRequestCountPerTarget needs a ResourceLabel such as app/NAME/ID/targetgroup/NAME/ID.")
+	}
+	return []model.MetricQuery{{Metric: metric.Named("AWS/ApplicationELB", "RequestCountPerTarget", "LoadBalancer", of, "TargetGroup", "targetgroup/"+group), Stat: "Sum", Period: 60}}, nil
+}
+
+// customized returns the queries of a user's metric, and the id of the one that is tracked.
+func customized(c *action.Call, in *autoscaling.CustomizedMetricSpecification) (out []model.MetricQuery, tracked string, err error) {
+	queries, shown := in.Metrics, 0
+	if len(queries) == 0 {
+		one := &autoscaling.Metric{Namespace: in.Namespace, MetricName: in.MetricName, Dimensions: in.Dimensions}
+		queries = []*autoscaling.TargetTrackingMetricDataQuery{{MetricStat: &autoscaling.TargetTrackingMetricStat{Metric: one, Stat: in.Statistic, Unit: in.Unit, Period: in.Period}}}
+	}
+	for _, x := range queries {
+		q := model.MetricQuery{ID: val(x.Id), Expression: val(x.Expression), Label: val(x.Label), Hidden: !or(x.ReturnData, true)}
+		if s := x.MetricStat; s != nil {
+			q.Metric, q.Stat, q.Unit, q.Period = model.Metric{Namespace: val(s.Metric.Namespace), Name: val(s.Metric.MetricName)}, val(s.Stat), val(s.Unit), int(or(s.Period, 60))
+			for _, d := range s.Metric.Dimensions {
+				q.Metric.Dimensions = append(q.Metric.Dimensions, model.Dimension{Name: val(d.Name), Value: val(d.Value)})
+			}
+			if err := allOf([]string{"Average", "Minimum", "Maximum", "SampleCount", "Sum"}, q.Stat); err != nil {
+				return nil, "", err
+			}
+			if q.Metric.Namespace == "" || q.Metric.Name == "" || !slices.Contains([]int{10, 30, 60}, q.Period) {
+				return nil, "", invalid("A metric needs a namespace and a name, and its period is 10, 30 or 60 seconds.")
+			}
+		}
+		if (x.MetricStat == nil) == (q.Expression == "") {
+			return nil, "", invalid("Each of the metrics has either a MetricStat or an Expression.")
+		}
+		if out = append(out, q); !q.Hidden {
+			tracked, shown = q.ID, shown+1
+		}
+	}
+	if shown != 1 {
+		return nil, "", invalid("Exactly one of the metrics must have ReturnData true.")
+	}
+	if _, err := (metric.Request{Queries: out}).Answer(c, nil); err != nil {
+		return nil, "", invalid("The customized metric is not valid: %v", err)
+	}
+	return out, tracked, nil
+}

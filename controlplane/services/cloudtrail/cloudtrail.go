@@ -1,0 +1,99 @@
+// Package cloudtrail has the actions of CloudTrail: who asked what of the API, and trails that
+// have it written into a bucket.
+package cloudtrail
+
+import (
+	"context"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Deps is what the actions need besides the store.
+type Deps struct {
+	// Lookup finds records of calls, on all servers. Nil is for a cloud that writes none down.
+	Lookup func(ctx context.Context, q trail.Query) (trail.Found, error)
+}
+
+// API answers the actions.
+type API struct{ deps Deps }
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call], deps Deps) {
+	r.Add(cloudtrail.Service)
+	a := &API{deps}
+	spec := func(name string, mutates bool, partial string) wire.Spec {
+		return wire.Spec{Service: "cloudtrail", Name: name, Mutates: mutates, Resource: "trail", Partial: partial}
+	}
+	const plain = "no SNS, KMS, digests nor organizations"
+	wire.Handle(r, wire.Spec{Service: "cloudtrail", Name: "LookupEvents", Resource: "event"}, a.lookupEvents)
+	wire.Handle(r, spec("CreateTrail", true, plain), a.createTrail)
+	wire.Handle(r, spec("UpdateTrail", true, plain), a.updateTrail)
+	wire.Handle(r, spec("DeleteTrail", true, ""), a.deleteTrail)
+	wire.Handle(r, spec("GetTrail", false, ""), a.getTrail)
+	wire.Handle(r, spec("DescribeTrails", false, ""), a.describeTrails)
+	wire.Handle(r, spec("ListTrails", false, ""), a.listTrails)
+	wire.Handle(r, spec("StartLogging", true, ""), a.startLogging)
+	wire.Handle(r, spec("StopLogging", true, ""), a.stopLogging)
+	wire.Handle(r, spec("GetTrailStatus", false, ""), a.getTrailStatus)
+	wire.Handle(r, spec("PutEventSelectors", true, "management events, no advanced selectors"), a.putEventSelectors)
+	wire.Handle(r, spec("GetEventSelectors", false, ""), a.getEventSelectors)
+	wire.Handle(r, spec("AddTags", true, ""), a.addTags)
+	wire.Handle(r, spec("RemoveTags", true, ""), a.removeTags)
+	wire.Handle(r, spec("ListTags", false, ""), a.listTags)
+	registerResources(r)
+}
+
+func arn(account, region, name string) string {
+	return "arn:aws:cloudtrail:" + region + ":" + account + ":trail/" + name
+}
+
+// registerResources says for policies which trail a request names.
+func registerResources(r *wire.Registry[*action.Call]) {
+	of := func(c *action.Call, said *string) []wire.Resource {
+		name := val(said)
+		if !strings.HasPrefix(name, "arn:") {
+			name = arn(c.Account, c.Region, name)
+		}
+		return []wire.Resource{{ARN: name, Keys: map[string][]string{}}}
+	}
+	wire.Resources(r, "cloudtrail:CreateTrail", func(c *action.Call, in *cloudtrail.CreateTrailRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:UpdateTrail", func(c *action.Call, in *cloudtrail.UpdateTrailRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:DeleteTrail", func(c *action.Call, in *cloudtrail.DeleteTrailRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:GetTrail", func(c *action.Call, in *cloudtrail.GetTrailRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:StartLogging", func(c *action.Call, in *cloudtrail.StartLoggingRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:StopLogging", func(c *action.Call, in *cloudtrail.StopLoggingRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:GetTrailStatus", func(c *action.Call, in *cloudtrail.GetTrailStatusRequest) []wire.Resource { return of(c, in.Name) })
+	wire.Resources(r, "cloudtrail:PutEventSelectors", func(c *action.Call, in *cloudtrail.PutEventSelectorsRequest) []wire.Resource {
+		return of(c, in.TrailName)
+	})
+	wire.Resources(r, "cloudtrail:GetEventSelectors", func(c *action.Call, in *cloudtrail.GetEventSelectorsRequest) []wire.Resource {
+		return of(c, in.TrailName)
+	})
+	wire.Resources(r, "cloudtrail:AddTags", func(c *action.Call, in *cloudtrail.AddTagsRequest) []wire.Resource { return of(c, in.ResourceId) })
+	wire.Resources(r, "cloudtrail:RemoveTags", func(c *action.Call, in *cloudtrail.RemoveTagsRequest) []wire.Resource { return of(c, in.ResourceId) })
+}
+
+func unsupported(what string) error {
+	return apierr.New("UnsupportedOperationException", "%s are not supported here: leave that out.", what)
+}
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if r := []rune(s); len(r) > 100 {
+		return string(r[:100]) + "..."
+	}
+	return s
+}

@@ -1,0 +1,81 @@
+package cloudtrail
+
+import (
+	"encoding/json"
+	"strconv"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) lookupEvents(c *action.Call, in *cloudtrail.LookupEventsRequest) (*cloudtrail.LookupEventsResponse, error) {
+	out := &cloudtrail.LookupEventsResponse{Events: []*cloudtrail.Event{}}
+	q := trail.Query{Account: c.Account, Region: c.Region, Max: 50}
+	if in.MaxResults != nil {
+		if *in.MaxResults < 1 || *in.MaxResults > 50 {
+			return nil, apierr.New("InvalidMaxResultsException", "MaxResults is %d: 1 to 50 is valid.", *in.MaxResults)
+		}
+		q.Max = int(*in.MaxResults)
+	}
+	if len(in.LookupAttributes) > 1 {
+		return nil, apierr.New("InvalidLookupAttributesException", "You can use one lookup attribute at a time.")
+	}
+	for _, at := range in.LookupAttributes {
+		q.Attribute, q.Value = *at.AttributeKey, *at.AttributeValue
+	}
+	if in.StartTime != nil {
+		q.After = in.StartTime.UnixNano()
+	}
+	if in.EndTime != nil {
+		q.Before = in.EndTime.Add(time.Second).UnixNano() // CloudTrail counts in seconds
+	}
+	if in.StartTime != nil && in.EndTime != nil && in.EndTime.Before(*in.StartTime) {
+		return nil, apierr.New("InvalidTimeRangeException", "The start time must be before the end time.")
+	}
+	if in.NextToken != nil {
+		before, err := strconv.ParseInt(*in.NextToken, 36, 64)
+		if err != nil || before <= 0 {
+			return nil, apierr.New("InvalidNextTokenException", "The token is not valid: use the one of the answer before, unchanged.")
+		}
+		q.Before = before
+	}
+	if a.deps.Lookup == nil || in.EventCategory != nil { // there are no insights
+		return out, nil
+	}
+	found, err := a.deps.Lookup(c.Context, q)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range found.Entries {
+		shown, err := show(e)
+		if err != nil {
+			return nil, err
+		}
+		out.Events = append(out.Events, shown)
+	}
+	if found.Down > 0 {
+		out.NextToken = new(strconv.FormatInt(found.Down, 36))
+	}
+	return out, nil
+}
+
+func show(e trail.Entry) (*cloudtrail.Event, error) {
+	var r trail.Record
+	if err := json.Unmarshal(e.Event, &r); err != nil {
+		return nil, err
+	}
+	out := &cloudtrail.Event{
+		EventId: &r.ID, EventName: &r.Name, ReadOnly: new(strconv.FormatBool(r.ReadOnly)), EventTime: new(time.Unix(e.At/1e9, 0).UTC()), EventSource: &r.Source,
+		Username: new(r.Username()), Resources: []*cloudtrail.Resource{}, CloudTrailEvent: new(string(e.Event)),
+	}
+	if r.Identity.AccessKey != "" {
+		out.AccessKeyId = &r.Identity.AccessKey
+	}
+	for _, x := range r.Resources {
+		out.Resources = append(out.Resources, &cloudtrail.Resource{ResourceType: &x.Type, ResourceName: &x.Name})
+	}
+	return out, nil
+}

@@ -1,0 +1,338 @@
+package cloudtrail
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// maxTrails is how many an account may have in a region.
+const maxTrails = 5
+
+var (
+	nameForm   = regexp.MustCompile(`^[A-Za-z0-9](?:[._-]?[A-Za-z0-9]+)*$`)
+	bucketForm = regexp.MustCompile(`^[a-z0-9](?:[.-]?[a-z0-9]+)*$`)
+	prefixForm = regexp.MustCompile(`^[A-Za-z0-9!_.*'()/-]{0,200}$`)
+)
+
+func trailID(c *action.Call, name string) string { return store.Key(c.Account, c.Region, name) }
+
+// find returns the caller's trail of a name or an ARN.
+func find(c *action.Call, said string) (*model.Trail, error) {
+	name := strings.TrimPrefix(said, arn(c.Account, c.Region, ""))
+	if t := store.Trails.Get(c, trailID(c, name)); t != nil && !strings.Contains(name, "\x1f") {
+		return t, nil
+	}
+	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", clip(said), c.Account)
+}
+
+// place is where a trail's objects go, as a request says it.
+func place(t *model.Trail, bucket, prefix *string) error {
+	if bucket != nil {
+		if len(*bucket) < 3 || len(*bucket) > 63 || !bucketForm.MatchString(*bucket) {
+			return apierr.New("InvalidS3BucketNameException", "Bucket name %s is not valid: it has 3 to 63 lower case letters, digits, dots and hyphens.", clip(*bucket))
+		}
+		t.Bucket = *bucket
+	}
+	if prefix != nil {
+		if !prefixForm.MatchString(*prefix) || slices.Contains(strings.Split(*prefix, "/"), "..") {
+			return apierr.New("InvalidS3PrefixException", "The prefix %s is not valid.", clip(*prefix))
+		}
+		t.Prefix = strings.Trim(*prefix, "/")
+	}
+	return nil
+}
+
+func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*cloudtrail.CreateTrailResponse, error) {
+	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+		return nil, err
+	}
+	if len(*in.Name) < 3 || len(*in.Name) > 128 || !nameForm.MatchString(*in.Name) {
+		return nil, apierr.New("InvalidTrailNameException", "Trail name %s is not valid: it has 3 to 128 letters, digits, periods, underscores and hyphens, and begins and ends with a letter or digit.", clip(*in.Name))
+	}
+	if _, err := find(c, *in.Name); err == nil {
+		return nil, apierr.New("TrailAlreadyExistsException", "Trail %s already exists for customer: %s", *in.Name, c.Account)
+	}
+	if len(ownedTrails(c)) >= maxTrails {
+		return nil, apierr.New("MaximumNumberOfTrailsExceededException", "User: %s already has %d trails in %s.", c.Account, maxTrails, c.Region)
+	}
+	t := &model.Trail{
+		ID: trailID(c, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, MultiRegion: val(in.IsMultiRegionTrail),
+		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(), Tags: model.Tags{},
+	}
+	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+		return nil, err
+	}
+	if err := addTo(t.Tags, in.TagsList); err != nil {
+		return nil, err
+	}
+	s := toTrail(t)
+	return &cloudtrail.CreateTrailResponse{
+		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
+		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
+		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
+	}, store.Trails.Put(c.Tx, t)
+}
+
+// logTo sets the log group that gets a trail's records too; an empty ARN is none.
+func logTo(c *action.Call, t *model.Trail, group, role *string) error {
+	if group == nil {
+		return nil
+	}
+	t.LogGroup, t.LogRole = *group, val(role)
+	switch {
+	case *group == "":
+		t.LogRole = ""
+	case !c.Knows(5):
+		return store.ErrUpgrading
+	case len(t.LogRole) > 2048 || !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, t.LogGroupName())):
+		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group of this account and region.", clip(*group))
+	}
+	return nil
+}
+
+// refuse names what a trail cannot do here.
+func refuse(topic, key string, digests, organization bool) error {
+	switch {
+	case topic != "":
+		return unsupported("SNS topics")
+	case key != "":
+		return unsupported("KMS keys of trails")
+	case digests:
+		return unsupported("Digests for log file validation")
+	case organization:
+		return unsupported("Organizations")
+	}
+	return nil
+}
+
+func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*cloudtrail.UpdateTrailResponse, error) {
+	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+		return nil, err
+	}
+	next, err := changed(c, *in.Name)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(place(next, in.S3BucketName, in.S3KeyPrefix), logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+		return nil, err
+	}
+	if in.IncludeGlobalServiceEvents != nil {
+		next.Global = *in.IncludeGlobalServiceEvents
+	}
+	if in.IsMultiRegionTrail != nil {
+		next.MultiRegion = *in.IsMultiRegionTrail
+	}
+	s := toTrail(next)
+	return &cloudtrail.UpdateTrailResponse{
+		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
+		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
+		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
+	}, store.Trails.Put(c.Tx, next)
+}
+
+// changed returns a copy of the caller's trail, to be changed and put.
+func changed(c *action.Call, name string) (*model.Trail, error) {
+	t, err := find(c, name)
+	if err != nil {
+		return nil, err
+	}
+	next := *t
+	next.Tags = t.Tags.Clone()
+	return &next, nil
+}
+
+func (a *API) deleteTrail(c *action.Call, in *cloudtrail.DeleteTrailRequest) (*cloudtrail.DeleteTrailResponse, error) {
+	t, err := find(c, *in.Name)
+	if err != nil {
+		return nil, err
+	}
+	return nil, store.Trails.Delete(c.Tx, t.ID)
+}
+
+// ownedTrails returns the caller's trails in its region.
+func ownedTrails(c *action.Call) []*model.Trail {
+	return slices.Collect(store.Trails.Prefix(c, "id", trailID(c, "")))
+}
+
+func toTrail(t *model.Trail) *cloudtrail.Trail {
+	out := &cloudtrail.Trail{
+		Name: &t.Name, S3BucketName: &t.Bucket, IncludeGlobalServiceEvents: &t.Global, IsMultiRegionTrail: &t.MultiRegion, HomeRegion: &t.Region, TrailARN: new(arn(t.Account, t.Region, t.Name)),
+		LogFileValidationEnabled: new(false), HasCustomEventSelectors: new(len(t.Selectors) > 0), HasInsightSelectors: new(false), IsOrganizationTrail: new(false),
+	}
+	if t.LogGroup != "" {
+		out.CloudWatchLogsLogGroupArn, out.CloudWatchLogsRoleArn = &t.LogGroup, &t.LogRole
+	}
+	if t.Prefix != "" {
+		out.S3KeyPrefix = &t.Prefix
+	}
+	return out
+}
+
+func (a *API) getTrail(c *action.Call, in *cloudtrail.GetTrailRequest) (*cloudtrail.GetTrailResponse, error) {
+	t, err := find(c, *in.Name)
+	if err != nil {
+		return nil, err
+	}
+	return &cloudtrail.GetTrailResponse{Trail: toTrail(t)}, nil
+}
+
+func (a *API) describeTrails(c *action.Call, in *cloudtrail.DescribeTrailsRequest) (*cloudtrail.DescribeTrailsResponse, error) {
+	out := &cloudtrail.DescribeTrailsResponse{TrailList: []*cloudtrail.Trail{}}
+	for _, t := range ownedTrails(c) {
+		if len(in.TrailNameList) == 0 || slices.Contains(in.TrailNameList, t.Name) || slices.Contains(in.TrailNameList, arn(t.Account, t.Region, t.Name)) {
+			out.TrailList = append(out.TrailList, toTrail(t))
+		}
+	}
+	return out, nil
+}
+
+func (a *API) listTrails(c *action.Call, in *cloudtrail.ListTrailsRequest) (*cloudtrail.ListTrailsResponse, error) {
+	out := &cloudtrail.ListTrailsResponse{Trails: []*cloudtrail.TrailInfo{}} // all fit on a page
+	for t := range store.Trails.Prefix(c, "id", store.Key(c.Account, "")) {
+		out.Trails = append(out.Trails, &cloudtrail.TrailInfo{TrailARN: new(arn(t.Account, t.Region, t.Name)), Name: &t.Name, HomeRegion: &t.Region})
+	}
+	return out, nil
+}
+
+func (a *API) startLogging(c *action.Call, in *cloudtrail.StartLoggingRequest) (*cloudtrail.StartLoggingResponse, error) {
+	next, err := changed(c, *in.Name)
+	if err != nil || next.Logging {
+		return nil, err
+	}
+	next.Logging, next.Started = true, c.Now()
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) stopLogging(c *action.Call, in *cloudtrail.StopLoggingRequest) (*cloudtrail.StopLoggingResponse, error) {
+	next, err := changed(c, *in.Name)
+	if err != nil || !next.Logging {
+		return nil, err
+	}
+	next.Logging, next.Stopped = false, c.Now()
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) getTrailStatus(c *action.Call, in *cloudtrail.GetTrailStatusRequest) (*cloudtrail.GetTrailStatusResponse, error) {
+	t, err := find(c, *in.Name)
+	if err != nil {
+		return nil, err
+	}
+	at := func(t time.Time) *time.Time {
+		if t.IsZero() {
+			return nil
+		}
+		return &t
+	}
+	out := &cloudtrail.GetTrailStatusResponse{IsLogging: &t.Logging, LatestDeliveryTime: at(t.Delivered), StartLoggingTime: at(t.Started), StopLoggingTime: at(t.Stopped)}
+	if t.Fault != "" {
+		out.LatestDeliveryError = &t.Fault
+	}
+	return out, nil
+}
+
+func (a *API) putEventSelectors(c *action.Call, in *cloudtrail.PutEventSelectorsRequest) (*cloudtrail.PutEventSelectorsResponse, error) {
+	if len(in.AdvancedEventSelectors) > 0 {
+		return nil, unsupported("Advanced event selectors")
+	}
+	next, err := changed(c, *in.TrailName)
+	if err != nil {
+		return nil, err
+	}
+	if len(in.EventSelectors) == 0 || len(in.EventSelectors) > 5 {
+		return nil, apierr.New("InvalidEventSelectorsException", "A trail has 1 to 5 event selectors, and %d were given.", len(in.EventSelectors))
+	}
+	next.Selectors = nil
+	for _, s := range in.EventSelectors {
+		if len(s.DataResources) > 0 {
+			return nil, unsupported("Data events")
+		}
+		row := model.TrailSelector{ReadWrite: cloudtrail.ReadWriteTypeAll, Management: s.IncludeManagementEvents == nil || *s.IncludeManagementEvents, Exclude: s.ExcludeManagementEventSources}
+		if s.ReadWriteType != nil {
+			row.ReadWrite = *s.ReadWriteType
+		}
+		next.Selectors = append(next.Selectors, row)
+	}
+	return &cloudtrail.PutEventSelectorsResponse{TrailARN: new(arn(next.Account, next.Region, next.Name)), EventSelectors: selectors(next)}, store.Trails.Put(c.Tx, next)
+}
+
+func selectors(t *model.Trail) []*cloudtrail.EventSelector {
+	all := t.Selectors
+	if len(all) == 0 {
+		all = []model.TrailSelector{{ReadWrite: cloudtrail.ReadWriteTypeAll, Management: true}}
+	}
+	var out []*cloudtrail.EventSelector
+	for _, s := range all {
+		out = append(out, &cloudtrail.EventSelector{ReadWriteType: &s.ReadWrite, IncludeManagementEvents: &s.Management, DataResources: []*cloudtrail.DataResource{}, ExcludeManagementEventSources: append([]string{}, s.Exclude...)})
+	}
+	return out
+}
+
+func (a *API) getEventSelectors(c *action.Call, in *cloudtrail.GetEventSelectorsRequest) (*cloudtrail.GetEventSelectorsResponse, error) {
+	t, err := find(c, *in.TrailName)
+	if err != nil {
+		return nil, err
+	}
+	return &cloudtrail.GetEventSelectorsResponse{TrailARN: new(arn(t.Account, t.Region, t.Name)), EventSelectors: selectors(t)}, nil
+}
+
+// addTo adds tags to others.
+func addTo(tags model.Tags, more []*cloudtrail.Tag) error {
+	for _, t := range more {
+		if *t.Key == "" || len(*t.Key) > 128 || len(val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
+			return apierr.New("InvalidTagParameterException", "The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+		}
+		tags[*t.Key] = val(t.Value)
+	}
+	if len(tags) > 50 {
+		return apierr.New("TagsLimitExceededException", "The trail would have %d tags. The most that it may have is 50.", len(tags))
+	}
+	return nil
+}
+
+func (a *API) addTags(c *action.Call, in *cloudtrail.AddTagsRequest) (*cloudtrail.AddTagsResponse, error) {
+	next, err := changed(c, *in.ResourceId)
+	if err != nil {
+		return nil, err
+	}
+	if err := addTo(next.Tags, in.TagsList); err != nil {
+		return nil, err
+	}
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) removeTags(c *action.Call, in *cloudtrail.RemoveTagsRequest) (*cloudtrail.RemoveTagsResponse, error) {
+	next, err := changed(c, *in.ResourceId)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range in.TagsList {
+		delete(next.Tags, *t.Key)
+	}
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) listTags(c *action.Call, in *cloudtrail.ListTagsRequest) (*cloudtrail.ListTagsResponse, error) {
+	out := &cloudtrail.ListTagsResponse{ResourceTagList: []*cloudtrail.ResourceTag{}}
+	for _, id := range in.ResourceIdList {
+		t, err := find(c, id)
+		if err != nil {
+			return nil, err
+		}
+		of := &cloudtrail.ResourceTag{ResourceId: &id, TagsList: []*cloudtrail.Tag{}}
+		for _, key := range slices.Sorted(maps.Keys(t.Tags)) {
+			of.TagsList = append(of.TagsList, &cloudtrail.Tag{Key: &key, Value: new(t.Tags[key])})
+		}
+		out.ResourceTagList = append(out.ResourceTagList, of)
+	}
+	return out, nil
+}

@@ -1,0 +1,136 @@
+package cloudwatch
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
+	const service, resource = "cloudwatch", "alarm"
+	wire.Handle(r, wire.Spec{Service: service, Name: "PutMetricAlarm", Mutates: true, Resource: resource, Partial: "no anomaly detection"}, a.putMetricAlarm)
+	wire.Handle(r, wire.Spec{Service: service, Name: "PutCompositeAlarm", Mutates: true, Resource: resource}, a.putCompositeAlarm)
+	wire.Handle(r, wire.Spec{Service: service, Name: "DescribeAlarms", Resource: resource}, describeAlarms)
+	wire.Handle(r, wire.Spec{Service: service, Name: "DescribeAlarmsForMetric", Resource: resource}, describeAlarmsForMetric)
+	wire.Handle(r, wire.Spec{Service: service, Name: "DescribeAlarmHistory", Resource: resource}, describeAlarmHistory)
+	wire.Handle(r, wire.Spec{Service: service, Name: "DeleteAlarms", Mutates: true, Resource: resource}, deleteAlarms)
+	wire.Handle(r, wire.Spec{Service: service, Name: "SetAlarmState", Mutates: true, Resource: resource}, a.setAlarmState)
+	wire.Handle(r, wire.Spec{Service: service, Name: "EnableAlarmActions", Mutates: true, Resource: resource}, func(c *action.Call, in *cloudwatch.EnableAlarmActionsInput) (*cloudwatch.EnableAlarmActionsResult, error) {
+		return nil, quiet(c, in.AlarmNames, false)
+	})
+	wire.Handle(r, wire.Spec{Service: service, Name: "DisableAlarmActions", Mutates: true, Resource: resource}, func(c *action.Call, in *cloudwatch.DisableAlarmActionsInput) (*cloudwatch.DisableAlarmActionsResult, error) {
+		return nil, quiet(c, in.AlarmNames, true)
+	})
+	wire.Resources(r, "cloudwatch:PutMetricAlarm", func(c *action.Call, in *cloudwatch.PutMetricAlarmInput) []wire.Resource {
+		return alarmsNamed(c, *in.AlarmName)
+	})
+	wire.Resources(r, "cloudwatch:PutCompositeAlarm", func(c *action.Call, in *cloudwatch.PutCompositeAlarmInput) []wire.Resource {
+		return alarmsNamed(c, *in.AlarmName)
+	})
+	wire.Resources(r, "cloudwatch:DeleteAlarms", func(c *action.Call, in *cloudwatch.DeleteAlarmsInput) []wire.Resource {
+		return alarmsNamed(c, in.AlarmNames...)
+	})
+	wire.Resources(r, "cloudwatch:SetAlarmState", func(c *action.Call, in *cloudwatch.SetAlarmStateInput) []wire.Resource {
+		return alarmsNamed(c, *in.AlarmName)
+	})
+	wire.Resources(r, "cloudwatch:EnableAlarmActions", func(c *action.Call, in *cloudwatch.EnableAlarmActionsInput) []wire.Resource {
+		return alarmsNamed(c, in.AlarmNames...)
+	})
+	wire.Resources(r, "cloudwatch:DisableAlarmActions", func(c *action.Call, in *cloudwatch.DisableAlarmActionsInput) []wire.Resource {
+		return alarmsNamed(c, in.AlarmNames...)
+	})
+}
+
+func owned(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+
+// alarmsNamed is what policies see of alarms.
+func alarmsNamed(c *action.Call, names ...string) (out []wire.Resource) {
+	for _, name := range names {
+		res := wire.Resource{ARN: (&model.Alarm{Owned: owned(c), Name: name}).ARN(), Keys: map[string][]string{}}
+		if a := alarm.Get(c, owned(c), name); a != nil {
+			for k, v := range a.Tags {
+				res.Keys["aws:ResourceTag/"+k] = []string{v}
+			}
+		}
+		out = append(out, res)
+	}
+	return out
+}
+
+// alarmNamed returns the caller's alarm of a name.
+func alarmNamed(c *action.Call, name string) (*model.Alarm, error) {
+	a := alarm.Get(c, owned(c), name)
+	if a == nil {
+		return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFound", "There is no alarm %.255s in %s.", name, c.Region)
+	}
+	return a, nil
+}
+
+// deleteAlarms deletes all that it is given, or none if one is not there. A composite alarm goes before those that its rule names.
+func deleteAlarms(c *action.Call, in *cloudwatch.DeleteAlarmsInput) (*cloudwatch.DeleteAlarmsResult, error) {
+	for _, name := range in.AlarmNames {
+		if _, err := alarmNamed(c, name); err != nil {
+			return nil, err
+		}
+		if err := alarm.Remove(c.Tx, owned(c), name); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// setAlarmState sets a state until the next evaluation. What the alarm does in it is done.
+func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (*cloudwatch.SetAlarmStateResult, error) {
+	row, err := alarmNamed(c, *in.AlarmName)
+	if err != nil {
+		return nil, err
+	}
+	return nil, a.Actions.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: val(in.StateReasonData)})
+}
+
+// quiet turns the actions of alarms off or on. Names that are not there are passed over, as CloudWatch does.
+func quiet(c *action.Call, names []string, off bool) error {
+	for _, name := range names {
+		row := alarm.Get(c, owned(c), name)
+		if row == nil || row.Quiet == off {
+			continue
+		}
+		next := *row
+		next.Quiet = off
+		if err := store.Alarms.Put(c.Tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// orNil returns a pointer to a text, or nil for none.
+func orNil(s string) *string {
+	if s == "" {
+		return nil
+	}
+	return &s
+}
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if r := []rune(s); len(r) > 100 {
+		return string(r[:100]) + "..."
+	}
+	return strings.ToValidUTF8(s, "?")
+}

@@ -1,0 +1,240 @@
+package cloudwatch
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// The two kinds of alarms.
+const (
+	ofMetrics = "MetricAlarm"
+	ofAlarms  = "CompositeAlarm"
+)
+
+func kindOf(composite bool) string {
+	if composite {
+		return ofAlarms
+	}
+	return ofMetrics
+}
+
+// describeAlarms leaves composite alarms out unless asked, as CloudWatch does.
+func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudwatch.DescribeAlarmsOutput, error) {
+	if in.AlarmNames != nil && in.AlarmNamePrefix != nil {
+		return nil, invalid("AlarmNames and AlarmNamePrefix exclude each other.")
+	}
+	kinds := in.AlarmTypes
+	if len(kinds) == 0 {
+		kinds = []string{ofMetrics}
+	}
+	page, err := alarmPage(c, "DescribeAlarms", in.MaxRecords, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	family, err := relatives(c, in)
+	if err != nil {
+		return nil, err
+	}
+	match := func(a *model.Alarm) bool {
+		does := func(arn string) bool { return strings.HasPrefix(arn, val(in.ActionPrefix)) }
+		return (family != nil || slices.Contains(kinds, kindOf(a.Rule != ""))) && (family == nil || family[a.Name]) &&
+			(in.StateValue == nil || a.State == *in.StateValue) && strings.HasPrefix(a.Name, val(in.AlarmNamePrefix)) &&
+			(in.ActionPrefix == nil || slices.ContainsFunc(slices.Concat(a.OnOK, a.OnAlarm, a.OnNoData), does))
+	}
+	all := iter.Seq[*model.Alarm](alarm.Of(c, owned(c), max(page.After(), val(in.AlarmNamePrefix))))
+	if len(in.AlarmNames) > 0 {
+		all = func(yield func(*model.Alarm) bool) {
+			for _, name := range slices.Compact(slices.Sorted(slices.Values(in.AlarmNames))) {
+				if a := alarm.Get(c, owned(c), name); a != nil && !yield(a) {
+					return
+				}
+			}
+		}
+	}
+	rows, next := wire.Take(page, all, func(a *model.Alarm) string { return a.Name }, match)
+	out := &cloudwatch.DescribeAlarmsOutput{MetricAlarms: []*cloudwatch.MetricAlarm{}, CompositeAlarms: []*cloudwatch.CompositeAlarm{}, NextToken: next}
+	for _, a := range rows {
+		if a.Rule != "" {
+			out.CompositeAlarms = append(out.CompositeAlarms, toComposite(a))
+		} else {
+			out.MetricAlarms = append(out.MetricAlarms, toAlarm(a))
+		}
+	}
+	return out, nil
+}
+
+// relatives are the alarms that a composite one's rule names, or the composite ones whose rules name an alarm; nil if the request
+// asks for neither.
+func relatives(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (map[string]bool, error) {
+	if in.ChildrenOfAlarmName == nil && in.ParentsOfAlarmName == nil {
+		return nil, nil
+	}
+	if in.ChildrenOfAlarmName != nil && in.ParentsOfAlarmName != nil {
+		return nil, invalid("ChildrenOfAlarmName and ParentsOfAlarmName exclude each other.")
+	}
+	out := map[string]bool{}
+	for a := range alarm.Of(c, owned(c), "") {
+		if a.Rule == "" {
+			continue
+		}
+		rule, err := alarm.ParseRule(a.Rule)
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range rule.Names {
+			if a.Name == val(in.ChildrenOfAlarmName) {
+				out[name] = true
+			}
+			if name == val(in.ParentsOfAlarmName) {
+				out[a.Name] = true
+			}
+		}
+	}
+	return out, nil
+}
+
+func alarmPage(c *action.Call, listing string, most *int64, token *string) (wire.Page, error) {
+	if most == nil {
+		most = new(int64(100))
+	}
+	return wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(listing, c.Account, c.Region), 0, most, token)
+}
+
+func describeAlarmsForMetric(c *action.Call, in *cloudwatch.DescribeAlarmsForMetricInput) (*cloudwatch.DescribeAlarmsForMetricOutput, error) {
+	want := metricOf(*in.Namespace, *in.MetricName, in.Dimensions)
+	out := &cloudwatch.DescribeAlarmsForMetricOutput{MetricAlarms: []*cloudwatch.MetricAlarm{}}
+	for a := range alarm.Of(c, owned(c), "") {
+		if slices.ContainsFunc(a.Queries, func(q model.MetricQuery) bool {
+			m := q.Metric
+			return m.Namespace == want.Namespace && m.Name == want.Name && slices.Equal(m.Dimensions, want.Dimensions) &&
+				(in.Statistic == nil || q.Stat == *in.Statistic) && (in.ExtendedStatistic == nil || q.Stat == *in.ExtendedStatistic) &&
+				(in.Period == nil || int64(q.Period) == *in.Period) && (in.Unit == nil || q.Unit == *in.Unit)
+		}) {
+			out.MetricAlarms = append(out.MetricAlarms, toAlarm(a))
+		}
+	}
+	return out, nil
+}
+
+func orEmpty(s []string) []string {
+	if s == nil {
+		return []string{}
+	}
+	return s
+}
+
+func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
+	out := &cloudwatch.MetricAlarm{
+		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: orNil(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured,
+		ActionsEnabled: new(!a.Quiet), OKActions: orEmpty(a.OnOK), AlarmActions: orEmpty(a.OnAlarm), InsufficientDataActions: orEmpty(a.OnNoData),
+		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: orNil(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
+		EvaluationPeriods: new(int64(a.N)), Threshold: &a.Limit, ComparisonOperator: &a.Compare,
+		TreatMissingData: orNil(a.Missing), EvaluateLowSampleCountPercentile: orNil(a.Few),
+	}
+	if a.M != a.N {
+		out.DatapointsToAlarm = new(int64(a.M))
+	}
+	if len(a.Queries) == 1 && a.Queries[0].ID == "" {
+		q := &a.Queries[0]
+		out.Namespace, out.MetricName, out.Dimensions = &q.Metric.Namespace, &q.Metric.Name, toDimensions(q.Metric.Dimensions)
+		out.Period, out.Unit = new(int64(q.Period)), orNil(q.Unit)
+		if _, _, extended := metric.Extended(q.Stat); extended {
+			out.ExtendedStatistic = &q.Stat
+		} else {
+			out.Statistic = &q.Stat
+		}
+		return out
+	}
+	for i := range a.Queries {
+		out.Metrics = append(out.Metrics, toQuery(&a.Queries[i]))
+	}
+	return out
+}
+
+func toDimensions(of []model.Dimension) []*cloudwatch.Dimension {
+	out := []*cloudwatch.Dimension{}
+	for _, d := range of {
+		out = append(out, &cloudwatch.Dimension{Name: &d.Name, Value: &d.Value})
+	}
+	return out
+}
+
+func toQuery(q *model.MetricQuery) *cloudwatch.MetricDataQuery {
+	out := &cloudwatch.MetricDataQuery{Id: &q.ID, Label: orNil(q.Label), ReturnData: new(!q.Hidden)}
+	if q.Expression != "" {
+		out.Expression = &q.Expression
+		if q.Period > 0 {
+			out.Period = new(int64(q.Period))
+		}
+		return out
+	}
+	out.MetricStat = &cloudwatch.MetricStat{
+		Metric: &cloudwatch.Metric{Namespace: &q.Metric.Namespace, MetricName: &q.Metric.Name, Dimensions: toDimensions(q.Metric.Dimensions)},
+		Period: new(int64(q.Period)), Stat: &q.Stat, Unit: orNil(q.Unit),
+	}
+	return out
+}
+
+func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInput) (*cloudwatch.DescribeAlarmHistoryOutput, error) {
+	page, err := alarmPage(c, "DescribeAlarmHistory"+val(in.ScanBy), in.MaxRecords, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	var rows []*model.AlarmHistory
+	take := func(h *model.AlarmHistory) {
+		if (in.HistoryItemType == nil || h.Kind == *in.HistoryItemType) && (len(in.AlarmTypes) == 0 || slices.Contains(in.AlarmTypes, kindOf(h.Composite))) &&
+			!h.At.Before(val(in.StartDate)) && (in.EndDate == nil || !h.At.After(*in.EndDate)) {
+			rows = append(rows, h)
+		}
+	}
+	if in.AlarmName != nil {
+		for h := range store.AlarmHistory.By(c, "alarm", alarm.ID(owned(c), *in.AlarmName)) {
+			take(h)
+		}
+	} else {
+		for h := range store.AlarmHistory.From(c, store.Key(c.Account, c.Region, "")) {
+			if h.Owned != owned(c) {
+				break
+			}
+			take(h)
+		}
+	}
+	// The newest come first unless the request says otherwise, while a page's keys go up.
+	newestFirst := val(in.ScanBy) != "TimestampAscending"
+	if newestFirst {
+		slices.Reverse(rows)
+	}
+	key := func(h *model.AlarmHistory) string {
+		if newestFirst {
+			return inverted(h.ID)
+		}
+		return h.ID
+	}
+	taken, next := wire.Take(page, slices.Values(rows), key, func(*model.AlarmHistory) bool { return true })
+	out := &cloudwatch.DescribeAlarmHistoryOutput{AlarmHistoryItems: []*cloudwatch.AlarmHistoryItem{}, NextToken: next}
+	for _, h := range taken {
+		out.AlarmHistoryItems = append(out.AlarmHistoryItems, &cloudwatch.AlarmHistoryItem{
+			AlarmName: &h.Alarm, AlarmType: new(kindOf(h.Composite)), Timestamp: new(h.At.Truncate(time.Millisecond)), HistoryItemType: &h.Kind, HistorySummary: &h.Summary, HistoryData: &h.Data,
+		})
+	}
+	return out, nil
+}
+
+// inverted is a key of ASCII in the order of the newest first.
+func inverted(key string) string {
+	b := []byte(key)
+	for i := range b {
+		b[i] = 0x7f - b[i]&0x7f
+	}
+	return string(b)
+}

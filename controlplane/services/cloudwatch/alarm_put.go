@@ -1,0 +1,249 @@
+package cloudwatch
+
+import (
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
+
+// The limits on alarms.
+const (
+	maxTags       = 50
+	maxDay        = 86400  // seconds that an alarm with periods under an hour looks back
+	maxWeek       = 604800 // and one with longer periods
+	maxOfAlarm    = 20     // queries
+	maxExpression = 2048
+	anomalyWords  = "Mica has no anomaly detection: compare with a Threshold."
+)
+
+var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
+
+func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput) (*cloudwatch.PutMetricAlarmResult, error) {
+	row := model.Alarm{
+		Owned: owned(c), Name: *in.AlarmName, Description: val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: val(in.Threshold),
+		N: int(*in.EvaluationPeriods), M: int(val(in.DatapointsToAlarm)), Missing: val(in.TreatMissingData), Few: val(in.EvaluateLowSampleCountPercentile),
+		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
+	}
+	var err error
+	if in.Metrics != nil {
+		row.Queries, row.Of, err = watchedQueries(in)
+	} else {
+		row.Queries, err = watchedMetric(in)
+	}
+	if err != nil {
+		return nil, err
+	}
+	request := metric.Request{Queries: row.Queries}
+	if _, err := request.Answer(c, nil); err != nil {
+		return nil, refusal(err)
+	}
+	longest := request.Period()
+	switch {
+	case in.ThresholdMetricId != nil || strings.Contains(row.Compare, "Upper") || strings.Contains(row.Compare, "Lower"):
+		return nil, invalid(anomalyWords)
+	case longest < 10:
+		return nil, invalid("An alarm's Period is 10 seconds at least.")
+	case in.Threshold == nil:
+		return nil, invalid("An alarm needs a Threshold.")
+	case math.IsNaN(row.Limit) || math.IsInf(row.Limit, 0):
+		return nil, invalid("The Threshold must be a number.")
+	case row.M > row.N:
+		return nil, invalid("DatapointsToAlarm is %d, and can be %d at most: as many as EvaluationPeriods.", row.M, row.N)
+	case row.N > maxWeek/longest || longest < 3600 && row.N > maxDay/longest:
+		return nil, invalid("EvaluationPeriods times Period is more than a day, or a week for periods of an hour and more.")
+	case !slices.Contains([]string{"", "missing", "ignore", "breaching", "notBreaching"}, row.Missing):
+		return nil, invalid("TreatMissingData is %q. It can be missing, ignore, breaching or notBreaching.", clip(row.Missing))
+	case !slices.Contains([]string{"", "evaluate", "ignore"}, row.Few):
+		return nil, invalid("EvaluateLowSampleCountPercentile is %q. It can be evaluate or ignore.", clip(row.Few))
+	}
+	return nil, a.keep(c, row, in.Tags)
+}
+
+// keep puts an alarm that a user made. Tags count for a new one alone, as in CloudWatch.
+func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) error {
+	for _, arn := range slices.Concat(row.OnOK, row.OnAlarm, row.OnNoData) {
+		if err := a.Actions.Check(c, &row, arn); err != nil {
+			return invalid("%s", err)
+		}
+	}
+	old := alarm.Get(c, row.Owned, row.Name)
+	if old != nil && (old.Rule == "") != (row.Rule == "") {
+		return invalid("%s is an alarm of the other kind. Delete it first, or take another name.", clip(row.Name))
+	}
+	if old == nil {
+		var err error
+		if row.Tags, err = withTags(nil, tags); err != nil {
+			return err
+		}
+	}
+	return alarm.Put(c.Tx, row)
+}
+
+// watchedMetric is the query of an alarm on one metric.
+func watchedMetric(in *cloudwatch.PutMetricAlarmInput) ([]model.MetricQuery, error) {
+	stat := val(in.Statistic) + val(in.ExtendedStatistic)
+	switch {
+	case in.MetricName == nil || in.Namespace == nil:
+		return nil, invalid("An alarm needs Namespace and MetricName, or Metrics.")
+	case in.Period == nil:
+		return nil, invalid("An alarm on a metric needs a Period.")
+	case (in.Statistic == nil) == (in.ExtendedStatistic == nil):
+		return nil, invalid("An alarm on a metric needs either a Statistic or an ExtendedStatistic.")
+	}
+	q := model.MetricQuery{Metric: metricOf(*in.Namespace, *in.MetricName, in.Dimensions), Stat: stat, Unit: val(in.Unit), Period: int(*in.Period)}
+	return []model.MetricQuery{q}, checkStat(q)
+}
+
+func metricOf(namespace, name string, dimensions []*cloudwatch.Dimension) model.Metric {
+	m := model.Metric{Namespace: namespace, Name: name}
+	for _, d := range dimensions {
+		m.Dimensions = append(m.Dimensions, model.Dimension{Name: *d.Name, Value: *d.Value})
+	}
+	m.Dimensions = alarm.Ordered(m.Dimensions)
+	return m
+}
+
+func checkStat(q model.MetricQuery) error {
+	simple := slices.Contains([]string{"SampleCount", "Average", "Sum", "Minimum", "Maximum"}, q.Stat)
+	_, _, extended := metric.Extended(q.Stat)
+	switch {
+	case !simple && !extended:
+		return invalid("The statistic %q is not known. It can be SampleCount, Average, Sum, Minimum, Maximum, or such as p99, tm90, wm90, tc90 and ts90.", clip(q.Stat))
+	case !goodPeriod(q.Period):
+		return invalid("A Period is 1, 5, 10, 20 or 30 seconds or a multiple of 60, and not %d.", q.Period)
+	}
+	return nil
+}
+
+// goodPeriod reports whether a query may have a period of some seconds.
+func goodPeriod(p int) bool {
+	return slices.Contains([]int{1, 5, 10, 20, 30}, p) || p > 0 && p%60 == 0
+}
+
+// watchedQueries are those of an alarm with Metrics, and the one that is compared.
+func watchedQueries(in *cloudwatch.PutMetricAlarmInput) (out []model.MetricQuery, of string, err error) {
+	if in.MetricName != nil || in.Namespace != nil || in.Statistic != nil || in.ExtendedStatistic != nil || in.Period != nil || len(in.Dimensions) > 0 || in.Unit != nil {
+		return nil, "", invalid("An alarm has either Metrics or a metric of its own, not both.")
+	}
+	if out, err = queries(in.Metrics, maxOfAlarm); err != nil {
+		return nil, "", err
+	}
+	for _, q := range out {
+		switch {
+		case q.Hidden:
+		case of != "":
+			return nil, "", invalid("Both %s and %s return data. An alarm compares one: set ReturnData of the others to false.", of, q.ID)
+		default:
+			of = q.ID
+		}
+	}
+	if of == "" {
+		return nil, "", invalid("None of the Metrics returns data: set ReturnData of one to true.")
+	}
+	return out, of, nil
+}
+
+// queries checks those of a request.
+func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuery, err error) {
+	if len(in) == 0 || len(in) > most {
+		return nil, invalid("A request has 1 to %d metric queries, and this one has %d.", most, len(in))
+	}
+	seen := map[string]bool{}
+	for _, x := range in {
+		q := model.MetricQuery{ID: *x.Id, Expression: val(x.Expression), Label: val(x.Label), Period: int(val(x.Period)), Hidden: x.ReturnData != nil && !*x.ReturnData}
+		switch {
+		case !queryID.MatchString(q.ID):
+			return nil, invalid("The Id %q is not valid: it begins with a lower-case letter, and has letters, digits and underscores.", clip(q.ID))
+		case seen[q.ID]:
+			return nil, invalid("Two queries have the Id %s.", q.ID)
+		case q.Expression != "" && (x.MetricStat != nil || len(q.Expression) > maxExpression || x.Period != nil && !goodPeriod(q.Period)):
+			return nil, invalid("The query %s has an Expression: that has %d characters at most, no MetricStat beside it, and a Period as metrics have.", q.ID, maxExpression)
+		case q.Expression != "":
+			seen[q.ID], out = true, append(out, q)
+			continue
+		case x.MetricStat == nil || x.MetricStat.Metric.MetricName == nil || x.MetricStat.Metric.Namespace == nil:
+			return nil, invalid("The query %s needs a MetricStat with the Namespace and MetricName of its Metric.", q.ID)
+		}
+		seen[q.ID] = true
+		s := x.MetricStat
+		q.Metric = metricOf(*s.Metric.Namespace, *s.Metric.MetricName, s.Metric.Dimensions)
+		q.Stat, q.Unit, q.Period = *s.Stat, val(s.Unit), int(*s.Period)
+		if err := checkStat(q); err != nil {
+			return nil, err
+		}
+		out = append(out, q)
+	}
+	return out, nil
+}
+
+// withTags returns tags with more.
+func withTags(have model.Tags, more []*cloudwatch.Tag) (model.Tags, error) {
+	out := have.Clone()
+	for _, t := range more {
+		if *t.Key == "" || len(*t.Key) > 128 || len(*t.Value) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
+			return nil, invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+		}
+		out[*t.Key] = *t.Value
+	}
+	if len(out) > maxTags {
+		return nil, invalid("There would be %d tags. The most that there may be is %d.", len(out), maxTags)
+	}
+	return out, nil
+}
+
+// tagged returns the alarm that an ARN names: nothing else of CloudWatch has tags here.
+func tagged(c *action.Call, arn string) (*model.Alarm, error) {
+	return alarmNamed(c, nameIn(c, arn))
+}
+
+// nameIn is the name of the caller's alarm that an ARN names. Other ARNs are names that no alarm has.
+func nameIn(c *action.Call, arn string) string {
+	return strings.TrimPrefix(arn, (&model.Alarm{Owned: owned(c)}).ARN())
+}
+
+func tagResource(c *action.Call, in *cloudwatch.TagResourceInput) (*cloudwatch.TagResourceOutput, error) {
+	row, err := tagged(c, *in.ResourceARN)
+	if err != nil {
+		return nil, err
+	}
+	next := *row
+	if next.Tags, err = withTags(row.Tags, in.Tags); err != nil {
+		return nil, err
+	}
+	return nil, store.Alarms.Put(c.Tx, &next)
+}
+
+func untagResource(c *action.Call, in *cloudwatch.UntagResourceInput) (*cloudwatch.UntagResourceOutput, error) {
+	row, err := tagged(c, *in.ResourceARN)
+	if err != nil {
+		return nil, err
+	}
+	next := *row
+	next.Tags = row.Tags.Clone()
+	maps.DeleteFunc(next.Tags, func(k, _ string) bool { return slices.Contains(in.TagKeys, k) })
+	return nil, store.Alarms.Put(c.Tx, &next)
+}
+
+func listTags(c *action.Call, in *cloudwatch.ListTagsForResourceInput) (*cloudwatch.ListTagsForResourceOutput, error) {
+	row, err := tagged(c, *in.ResourceARN)
+	if err != nil {
+		return nil, err
+	}
+	out := &cloudwatch.ListTagsForResourceOutput{Tags: []*cloudwatch.Tag{}}
+	for _, k := range slices.Sorted(maps.Keys(row.Tags)) {
+		out.Tags = append(out.Tags, &cloudwatch.Tag{Key: &k, Value: new(row.Tags[k])})
+	}
+	return out, nil
+}

@@ -1,0 +1,126 @@
+package cloudwatch
+
+import (
+	"bytes"
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The limits on dashboards.
+const (
+	maxDashboards = 1000 // of an account
+	maxBody       = 256 << 10
+	pageSize      = 1000
+)
+
+func registerDashboards(r *wire.Registry[*action.Call]) {
+	const service, dashboard = "cloudwatch", "dashboard"
+	wire.Handle(r, wire.Spec{Service: service, Name: "PutDashboard", Mutates: true, Resource: dashboard}, putDashboard)
+	wire.Handle(r, wire.Spec{Service: service, Name: "GetDashboard", Resource: dashboard}, getDashboard)
+	wire.Handle(r, wire.Spec{Service: service, Name: "ListDashboards", Resource: dashboard}, listDashboards)
+	wire.Handle(r, wire.Spec{Service: service, Name: "DeleteDashboards", Mutates: true, Resource: dashboard}, deleteDashboards)
+	wire.Resources(r, "cloudwatch:PutDashboard", func(c *action.Call, in *cloudwatch.PutDashboardInput) []wire.Resource {
+		return named(c, *in.DashboardName)
+	})
+	wire.Resources(r, "cloudwatch:GetDashboard", func(c *action.Call, in *cloudwatch.GetDashboardInput) []wire.Resource {
+		return named(c, *in.DashboardName)
+	})
+	wire.Resources(r, "cloudwatch:DeleteDashboards", func(c *action.Call, in *cloudwatch.DeleteDashboardsInput) []wire.Resource {
+		return named(c, in.DashboardNames...)
+	})
+}
+
+func named(c *action.Call, names ...string) (out []wire.Resource) {
+	for _, name := range names {
+		out = append(out, wire.Resource{ARN: arn(c.Account, name)})
+	}
+	return out
+}
+
+func arn(account, name string) string {
+	return "arn:aws:cloudwatch::" + account + ":dashboard/" + name
+}
+
+var nameForm = regexp.MustCompile(`^[a-zA-Z0-9_-]{1,255}$`)
+
+func refused(format string, args ...any) error {
+	return apierr.New("InvalidParameterInput", format, args...)
+}
+
+func putDashboard(c *action.Call, in *cloudwatch.PutDashboardInput) (*cloudwatch.PutDashboardOutput, error) {
+	row := &model.Dashboard{ID: store.Key(c.Account, *in.DashboardName), Account: c.Account, Name: *in.DashboardName, Body: *in.DashboardBody, Written: c.Now()}
+	var body struct {
+		Widgets []json.RawMessage `json:"widgets"`
+	}
+	switch {
+	case !nameForm.MatchString(row.Name):
+		return nil, refused("The name of a dashboard can have up to 255 letters, numbers, - and _.")
+	case len(row.Body) > maxBody:
+		return nil, refused("The dashboard's body has %d bytes. The most that it may have is %d.", len(row.Body), maxBody)
+	case !bytes.HasPrefix(bytes.TrimSpace([]byte(row.Body)), []byte("{")) || json.Unmarshal([]byte(row.Body), &body) != nil:
+		return nil, refused("The dashboard body is invalid: it must be a JSON object, with a list of widgets.")
+	case store.Dashboards.Get(c, row.ID) == nil && store.Dashboards.Count(c, "account", c.Account) >= maxDashboards:
+		return nil, refused("The account has %d dashboards, which is the most that it may have. Delete those that you don't need.", maxDashboards)
+	}
+	return &cloudwatch.PutDashboardOutput{DashboardValidationMessages: []*cloudwatch.DashboardValidationMessage{}}, store.Dashboards.Put(c.Tx, row)
+}
+
+// find returns the caller's dashboard of a name.
+func find(c *action.Call, name string) (*model.Dashboard, error) {
+	row := store.Dashboards.Get(c, store.Key(c.Account, name))
+	if row == nil {
+		return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFound", "Dashboard %.255s does not exist", name)
+	}
+	return row, nil
+}
+
+func getDashboard(c *action.Call, in *cloudwatch.GetDashboardInput) (*cloudwatch.GetDashboardOutput, error) {
+	row, err := find(c, *in.DashboardName)
+	if err != nil {
+		return nil, err
+	}
+	return &cloudwatch.GetDashboardOutput{DashboardName: &row.Name, DashboardBody: &row.Body, DashboardArn: new(arn(row.Account, row.Name))}, nil
+}
+
+func listDashboards(c *action.Call, in *cloudwatch.ListDashboardsInput) (*cloudwatch.ListDashboardsOutput, error) {
+	prefix := ""
+	if in.DashboardNamePrefix != nil {
+		prefix = *in.DashboardNamePrefix
+	}
+	page, err := wire.PageLimits{Min: 1, Max: pageSize}.Page(store.Key("ListDashboards", c.Account), 0, new(int64(pageSize)), in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(page, store.Dashboards.By(c, "account", c.Account), func(r *model.Dashboard) string { return r.Name },
+		func(r *model.Dashboard) bool { return strings.HasPrefix(r.Name, prefix) })
+	out := &cloudwatch.ListDashboardsOutput{DashboardEntries: []*cloudwatch.DashboardEntry{}, NextToken: next}
+	for _, r := range found {
+		out.DashboardEntries = append(out.DashboardEntries, &cloudwatch.DashboardEntry{
+			DashboardName: &r.Name, DashboardArn: new(arn(r.Account, r.Name)), LastModified: &r.Written, Size: new(int64(len(r.Body))),
+		})
+	}
+	return out, nil
+}
+
+// deleteDashboards deletes all that it is given, or none if one is not there.
+func deleteDashboards(c *action.Call, in *cloudwatch.DeleteDashboardsInput) (*cloudwatch.DeleteDashboardsOutput, error) {
+	for _, name := range in.DashboardNames {
+		row, err := find(c, name)
+		if err == nil {
+			err = store.Dashboards.Delete(c.Tx, row.ID)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}

@@ -1,0 +1,120 @@
+package cloudwatch
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"net/http"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// What one PutMetricData may have.
+const (
+	maxData      = 1000
+	maxValues    = 150
+	maxMagnitude = 0x1p360
+)
+
+func badValue(format string, args ...any) error {
+	return apierr.New("InvalidParameterValue", format, args...)
+}
+
+func badCombination(format string, args ...any) error {
+	return apierr.New("InvalidParameterCombination", format, args...)
+}
+
+var errNoMetrics = apierr.New("UnsupportedOperation", "This server keeps no metrics.")
+
+func (a *api) putMetricData(c *action.Call, in *cloudwatch.PutMetricDataInput) (*cloudwatch.PutMetricDataResult, error) {
+	switch {
+	case strings.HasPrefix(*in.Namespace, "AWS/"):
+		return nil, badValue("The value AWS/ for parameter Namespace is invalid: namespaces that begin so are the cloud's own.")
+	case len(in.MetricData) > maxData:
+		return nil, badValue("The collection MetricData must not have a size greater than %d.", maxData)
+	case a.Metrics == nil:
+		return nil, errNoMetrics
+	}
+	var series []metric.Series
+	for i, d := range in.MetricData {
+		s := metric.Series{Owner: owned(c), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(val(d.Unit), "None")}
+		err := checkMetric(s.Metric)
+		if err == nil {
+			s.Samples, err = samplesOf(d, fmt.Sprint("MetricData.member.", i+1), time.Now())
+		}
+		if err != nil {
+			return nil, err
+		}
+		series = append(series, s)
+	}
+	if err := a.Metrics.Put(series); err != nil {
+		return nil, apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable", "The data cannot be kept: %s.", err)
+	}
+	return nil, nil
+}
+
+func checkMetric(m model.Metric) error {
+	names := []string{m.Namespace, m.Name}
+	for i, d := range m.Dimensions {
+		if i > 0 && m.Dimensions[i-1].Name == d.Name {
+			return badValue("The dimension %q is there twice.", clip(d.Name))
+		}
+		names = append(names, d.Name, d.Value)
+	}
+	for _, name := range names {
+		if strings.TrimSpace(name) == "" || len(name) > 1024 || strings.ContainsFunc(name, unicode.IsControl) {
+			return badValue("%q cannot be a part of a metric's name: it is empty, too long, or has control characters.", clip(name))
+		}
+	}
+	if len(m.Dimensions) > 30 {
+		return badValue("A metric has 30 dimensions at most.")
+	}
+	return nil
+}
+
+// samplesOf checks a datum, which a message calls by its place.
+func samplesOf(d *cloudwatch.MetricDatum, place string, now time.Time) (out []metric.Sample, err error) {
+	at := cmp.Or(val(d.Timestamp), now)
+	switch resolution := cmp.Or(val(d.StorageResolution), 60); {
+	case at.Before(now.Add(-metric.MaxAge)):
+		return nil, badValue("The parameter %s.Timestamp must specify a time within the past two weeks.", place)
+	case at.After(now.Add(metric.MaxAhead)):
+		return nil, badValue("The parameter %s.Timestamp must specify a time no more than two hours in the future.", place)
+	case resolution != 1 && resolution != 60:
+		return nil, badValue("The parameter %s.StorageResolution must be 1 or 60.", place)
+	case d.Value != nil && (len(d.Values) > 0 || d.StatisticValues != nil), d.Value == nil && len(d.Values) == 0 && d.StatisticValues == nil:
+		return nil, badCombination("%s needs one of Value, Values and StatisticValues.", place)
+	case len(d.Values) > maxValues, len(d.Counts) > 0 && len(d.Counts) != len(d.Values):
+		return nil, badValue("%s can have %d Values at most, and Counts must be of the same size.", place, maxValues)
+	case resolution == 60:
+		at = at.Truncate(time.Minute)
+	}
+	for i, v := range d.Values {
+		s := metric.One(at, v)
+		if len(d.Counts) > 0 {
+			s.Count, s.Sum = d.Counts[i], v*d.Counts[i]
+		}
+		if s.Count != 0 {
+			out = append(out, s)
+		}
+	}
+	// The CloudWatch agent sends values and their summary together. The values say more.
+	if s := d.StatisticValues; s != nil && len(d.Values) == 0 {
+		out = append(out, metric.Sample{At: at.UnixMilli(), Count: *s.SampleCount, Sum: *s.Sum, Min: *s.Minimum, Max: *s.Maximum})
+	} else if d.Value != nil {
+		out = append(out, metric.One(at, *d.Value))
+	}
+	for _, s := range out {
+		if size := max(math.Abs(s.Min), math.Abs(s.Max), math.Abs(s.Sum), s.Count); !(size <= maxMagnitude) || s.Count <= 0 || s.Min > s.Max {
+			return nil, badValue("%s needs numbers within ±2^360, a positive count, and a minimum that is not above its maximum.", place)
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,412 @@
+package conformance
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"maps"
+	"net/netip"
+	"net/url"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/eventbridge"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+const (
+	account      = "123456789012"
+	region       = "eu-central-1"
+	zone         = "eu-central-1a"
+	insightsPath = "nip-0123456789abcdef0"
+
+	launchTemplate = "lt-0123456789abcdef0" // with two versions
+	ruleARN        = "arn:aws:events:" + region + ":" + account + ":rule/states"
+	trailARN       = "arn:aws:cloudtrail:" + region + ":" + account + ":trail/all"
+	quotaARN       = "arn:aws:servicequotas:" + region + ":" + account + ":vpc/L-F678F1CE"
+	image          = "ami-0123456789abcdef0"
+	sshKey         = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJmZx0Zc9Q6mS0o0c9VJ0Uj7YyqQwKcT1R5yGJ6mZl0w"
+	caretaker      = "arn:aws:iam::" + account + ":role/caretaker" // a role that is there from the start
+)
+
+// registry has all that Mica answers.
+func registry() *wire.Registry[*action.Call] {
+	return services.New(services.Deps{EC2: ec2.Deps{
+		Regions:    []ec2.Region{{Name: region, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}},
+		PublicPool: netip.MustParsePrefix("100.127.0.0/16"), ImageBuckets: map[string]string{"disks": "/srv/disks"},
+	}, Events: eventbridge.Deps{Target: func(string, string) error { return nil }}, Keys: sealing})
+}
+
+// sealing are the keys of all states here.
+var sealing = seal.New()
+
+func TestLaws(t *testing.T) {
+	pem := base64.StdEncoding.EncodeToString(testkit.Certificate(t, "web.test"))
+	Check(t, Subject{
+		Registry: registry(), DB: newDB, Account: account, Region: region,
+		Effects: map[string]func(store.View) url.Values{
+			"RunInstances": func(store.View) url.Values {
+				return url.Values{"ImageId": {image}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {"2"}}
+			},
+			"CreateNetworkInterface": func(v store.View) url.Values {
+				return url.Values{"SubnetId": {plausible(v)["SubnetId"]}, "SecondaryPrivateIpAddressCount": {"1"}}
+			},
+			"CreateNetworkInsightsPath": func(v store.View) url.Values {
+				return url.Values{"Source": {plausible(v)["NetworkInterfaceId"]}, "DestinationIp": {"198.51.100.1"}, "Protocol": {"tcp"}}
+			},
+			"StartNetworkInsightsAnalysis": func(store.View) url.Values { return url.Values{"NetworkInsightsPathId": {insightsPath}} },
+			"CreateFlowLogs": func(v store.View) url.Values {
+				return url.Values{"ResourceType": {"VPC"}, "ResourceId.1": {plausible(v)["VpcId"]}, "TrafficType": {"ALL"}, "LogGroupName": {"flows"}}
+			},
+			"CreateManagedPrefixList": func(store.View) url.Values {
+				return url.Values{"PrefixListName": {"offices"}, "AddressFamily": {"IPv4"}, "MaxEntries": {"2"}, "Entry.1.Cidr": {"10.0.0.0/8"}}
+			},
+			"CopyImage": func(store.View) url.Values {
+				return url.Values{"Name": {"copy"}, "SourceImageId": {image}, "SourceRegion": {region}}
+			},
+			"ImportImage":    func(store.View) url.Values { return url.Values{"DiskContainer.1.Url": {"https://example.org/disk"}} },
+			"ImportSnapshot": func(store.View) url.Values { return url.Values{"DiskContainer.Url": {"https://example.org/disk"}} },
+			"ExportImage": func(store.View) url.Values {
+				return url.Values{"ImageId": {image}, "DiskImageFormat": {"RAW"}, "S3ExportLocation.S3Bucket": {"disks"}}
+			},
+			"CreateLaunchTemplate": func(store.View) url.Values {
+				return url.Values{"LaunchTemplateName": {"web"}, "LaunchTemplateData.InstanceType": {"t3.nano"}}
+			},
+			"CreateLaunchTemplateVersion": func(store.View) url.Values {
+				return url.Values{"LaunchTemplateId": {launchTemplate}, "LaunchTemplateData.InstanceType": {"t3.micro"}}
+			},
+			"ModifyLaunchTemplate": func(store.View) url.Values {
+				return url.Values{"LaunchTemplateId": {launchTemplate}, "SetDefaultVersion": {"2"}}
+			},
+			"RequestSpotInstances": func(store.View) url.Values { return url.Values{"LaunchSpecification.ImageId": {image}} },
+			"RequestSpotFleet": func(store.View) url.Values {
+				return url.Values{"SpotFleetRequestConfig.IamFleetRole": {caretaker}, "SpotFleetRequestConfig.TargetCapacity": {"1"}, "SpotFleetRequestConfig.LaunchSpecifications.1.ImageId": {image}}
+			},
+			"CreateFleet": func(store.View) url.Values {
+				return url.Values{"LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId": {launchTemplate}, "LaunchTemplateConfigs.1.Overrides.1.ImageId": {image}, "TargetCapacitySpecification.TotalTargetCapacity": {"1"}}
+			},
+			"CreateNetworkAcl": func(v store.View) url.Values { return url.Values{"VpcId": {plausible(v)["VpcId"]}} },
+			"CreateNatGateway": func(v store.View) url.Values {
+				return url.Values{"SubnetId": {plausible(v)["SubnetId"]}, "ConnectivityType": {"private"}}
+			},
+			"CreateInstanceConnectEndpoint": func(v store.View) url.Values { return url.Values{"SubnetId": {plausible(v)["SubnetId"]}} },
+			"CreateRouteTable":              ofVPC, "CreateEgressOnlyInternetGateway": ofVPC,
+			"CreateVolume":                func(store.View) url.Values { return url.Values{"AvailabilityZone": {zone}, "Size": {"1"}} },
+			"CreateReplaceRootVolumeTask": func(v store.View) url.Values { return url.Values{"InstanceId": {plausible(v)["InstanceId"]}} },
+			"AllocateHosts": func(store.View) url.Values {
+				return url.Values{"AvailabilityZone": {zone}, "InstanceType": {"t3.nano"}}
+			},
+			"ModifyInstanceCreditSpecification": func(v store.View) url.Values {
+				return url.Values{"InstanceCreditSpecification.1.InstanceId": {plausible(v)["InstanceId"]}, "InstanceCreditSpecification.1.CpuCredits": {"standard"}}
+			},
+			"CreateCapacityReservation": func(store.View) url.Values {
+				return url.Values{"AvailabilityZone": {zone}, "InstanceType": {"t3.nano"}, "InstancePlatform": {"Linux/UNIX"}, "InstanceCount": {"1"}}
+			},
+		},
+		Plausible: plausible,
+		Things: map[string][]Request{
+			"iam": accessThings, "sts": {{"GetSessionToken", ""}},
+			"cloudtrail": {
+				{"CreateTrail", `{"Name": "all", "S3BucketName": "calls", "TagsList": [{"Key": "team", "Value": "a"}]}`},
+				{"StartLogging", `{"Name": "all"}`},
+			},
+			"events": {
+				{"PutRule", `{"Name": "states", "EventPattern": "{\"source\": [\"aws.ec2\"]}", "Tags": [{"Key": "team", "Value": "a"}]}`},
+				{"PutTargets", `{"Rule": "states", "Targets": [{"Id": "web", "Arn": "https://events.example/in"}]}`},
+			},
+			"servicequotas": {
+				{"RequestServiceQuotaIncrease", `{"ServiceCode": "vpc", "QuotaCode": "L-F678F1CE", "DesiredValue": 50}`},
+				{"TagResource", `{"ResourceARN": "` + quotaARN + `", "Tags": [{"Key": "team", "Value": "a"}]}`},
+			},
+			"acm": {{"ImportCertificate", `{"Certificate": "` + pem + `", "PrivateKey": "` + pem + `", "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"logs": {
+				{"CreateLogGroup", `{"logGroupName": "web", "tags": {"team": "a"}}`},
+				{"CreateLogStream", `{"logGroupName": "web", "logStreamName": "one"}`},
+				{"PutMetricFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "metricTransformations": [{"metricName": "Errors", "metricNamespace": "App", "metricValue": "1"}]}`},
+				{"PutSubscriptionFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "destinationArn": "https://events.example/in"}`},
+			},
+			"sns": {
+				{"CreateTopic", "Name=pages&Tags.member.1.Key=team&Tags.member.1.Value=a"},
+				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
+			},
+			"cloudwatch": {
+				{"PutDashboard", "DashboardName=web&DashboardBody={}"},
+				{"PutMetricAlarm", "AlarmName=hot&Namespace=AWS/EC2&MetricName=CPUUtilization&Statistic=Average&Period=60&EvaluationPeriods=2&Threshold=80&ComparisonOperator=GreaterThanThreshold&Tags.member.1.Key=team&Tags.member.1.Value=a"},
+				{"PutCompositeAlarm", "AlarmName=both&AlarmRule=ALARM(hot)"},
+			},
+			"autoscaling": {
+				{"CreateLaunchConfiguration", "LaunchConfigurationName=old&InstanceType=t3.nano&ImageId=" + image},
+				{"CreateAutoScalingGroup", "AutoScalingGroupName=fleet&LaunchConfigurationName=old&MinSize=1&MaxSize=3&AvailabilityZones.member.1=" + zone},
+				{"PutScalingPolicy", "AutoScalingGroupName=fleet&PolicyName=more&AdjustmentType=ChangeInCapacity&ScalingAdjustment=1"},
+				{"PutLifecycleHook", "AutoScalingGroupName=fleet&LifecycleHookName=wait&LifecycleTransition=autoscaling:EC2_INSTANCE_LAUNCHING"},
+			},
+			"kms": {
+				{"CreateKey", `{"Tags": [{"TagKey": "team", "TagValue": "a"}]}`},
+				{"CreateAlias", `{"AliasName": "alias/app", "TargetKeyId": "` + KMSKey + `"}`},
+				{"CreateGrant", `{"KeyId": "` + KMSKey + `", "GranteePrincipal": "arn:aws:iam::` + account + `:root", "Operations": ["Encrypt"]}`},
+			},
+			"ssm": {
+				{"PutParameter", `{"Name": "/app/db", "Type": "String", "Value": "first", "Tags": [{"Key": "team", "Value": "a"}]}`},
+				{"PutParameter", `{"Name": "/app/db", "Value": "second", "Overwrite": true}`},
+				{"LabelParameterVersion", `{"Name": "/app/db", "Labels": ["live"]}`},
+			},
+			"elasticloadbalancing": {
+				{"CreateLoadBalancer", "Name=web&Type=network&Subnets.member.1={SubnetId}&Tags.member.1.Key=team&Tags.member.1.Value=a"},
+				{"CreateTargetGroup", "Name=web&Protocol=TCP&Port=80&VpcId={VpcId}"},
+				{"CreateListener", "LoadBalancerArn={elasticloadbalancing.LoadBalancerArn}&Protocol=TCP&Port=80&DefaultActions.member.1.Type=forward&DefaultActions.member.1.TargetGroupArn={elasticloadbalancing.TargetGroupArn}"},
+				{"RegisterTargets", "TargetGroupArn={elasticloadbalancing.TargetGroupArn}&Targets.member.1.Id={InstanceId}"},
+			},
+			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
+			"ebs":             {{"StartSnapshot", `{"VolumeSize": 1, "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"rbin":            {{"CreateRule", `{"ResourceType": "EBS_SNAPSHOT", "RetentionPeriod": {"RetentionPeriodValue": 1, "RetentionPeriodUnit": "DAYS"}, "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"dlm": {{"CreateLifecyclePolicy", `{"ExecutionRoleArn": "` + caretaker + `", "Description": "nightly", "State": "ENABLED", "Tags": {"team": "a"}, "PolicyDetails": {"ResourceTypes": ["VOLUME"],
+				"TargetTags": [{"Key": "a", "Value": "b"}], "Schedules": [{"CreateRule": {"Interval": 24, "IntervalUnit": "HOURS"}, "RetainRule": {"Count": 3}}]}}`}},
+		},
+		Foreign: foreign,
+	})
+}
+
+// foreign makes another account, with an instance of an image that the first one shares.
+func foreign(t testing.TB, db store.DB, call func(string) func(string, url.Values) Answer) World {
+	t.Helper()
+	const other, shared = "210987654321", "ami-00000000000000001"
+	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		public := *store.Images.Get(tx, image)
+		public.ID, public.Name, public.SnapshotID, public.Public = shared, "shared", "snap-00000000000000001", true
+		return errors.Join(store.Accounts.Put(tx, &model.Account{ID: other}), store.Images.Put(tx, &public), ec2.EnsureAccountNetwork(tx, other, region, []string{zone}))
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := World{
+		First: call(account), Second: call(other), Changes: func() string { return fmt.Sprint(db.Stale().Version()) },
+		Private: image, Shared: shared, KeyName: "admin", GroupName: "web",
+	}
+	if got := w.First("CreateSecurityGroup", url.Values{"GroupName": {"web"}, "GroupDescription": {"web"}}); got.Status != 200 {
+		t.Fatal(got.Text)
+	}
+	got := w.Second("RunInstances", url.Values{"ImageId": {shared}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {"1"}})
+	if got.Status != 200 {
+		t.Fatal(got.Text)
+	}
+	return w
+}
+
+// ofVPC is a request that names the account's VPC alone.
+func ofVPC(v store.View) url.Values {
+	for x := range store.VPCs.By(v, "account", account) {
+		return url.Values{"VpcId": {x.ID}}
+	}
+	return nil
+}
+
+func plausible(v store.View) map[string]string {
+	out := map[string]string{
+		"ImageId": image, "InstanceType": "t3.nano", "MinCount": "1", "MaxCount": "2", "AvailabilityZone": zone, "RegionName": region, "ZoneName": zone,
+		"MaxResults": "5", "CidrIp": "10.1.0.0/16", "IpProtocol": "tcp", "FromPort": "22", "ToPort": "80", "UserId": account, "OwnerId": account,
+		"UserData": "aGVsbG8=", "PublicKeyMaterial": "c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUptWngwWmM5UTZtUzBvMGM5VkowVWo3WXlxUXdLY1QxUjV5R0o2bVpsMHcgYmVuY2g=",
+		"DeviceName": "/dev/xvda", "Device": "/dev/sdf", "Size": "125", "Iops": "3000", "Throughput": "125", "SnapshotId": "snap-0123456789abcdef0", "VolumeSize": "9", "VolumeType": "gp3", "HttpPutResponseHopLimit": "2", "ResourceType": "instance", "Name": "vpc-id",
+		"InstancePlatform": "Linux/UNIX", "InstanceCount": "1", "AvailabilityZoneId": "euc1-az1", "Tenancy": "dedicated", "Strategy": "spread",
+		"RuleNumber": "100", "MaxEntries": "5", "AddressFamily": "IPv4", "PrefixListName": "offices", "Cidr": "10.0.0.0/8", "DeviceIndex": "1", "CidrBlock": "10.0.0.0/8", "Protocol": "-1",
+		"kms.KeyId": KMSKey, "kms.TargetKeyId": KMSKey, "kms.DestinationKeyId": KMSKey, "kms.AliasName": "alias/app", "KmsKeyId": KMSKey,
+		"cloudtrail.Name": "all", "cloudtrail.TrailName": "all", "cloudtrail.ResourceId": trailARN, "cloudtrail.ResourceIdList": trailARN, "cloudtrail.S3BucketName": "calls",
+		"events.Name": "states", "events.Rule": "states", "events.Ids": "web", "events.TargetArn": "https://events.example/in", "events.ResourceARN": ruleARN, "events.NamePrefix": "s",
+		"servicequotas.ServiceCode": "vpc", "servicequotas.QuotaCode": "L-F678F1CE", "servicequotas.ResourceARN": quotaARN,
+		"DashboardName": "web", "DashboardBody": "{}", "AlarmName": "hot", "AlarmNames": "hot", "AlarmRule": "ALARM(hot)", "StateValue": "ALARM", "MetricName": "CPUUtilization", "Namespace": "AWS/EC2", "ssm.Name": "/app/db", "ssm.Names": "/app/db", "ssm.Path": "/app", "ssm.ResourceId": "/app/db", "ssm.ResourceType": "Parameter", "ssm.Type": "String", "ssm.Labels": "live",
+		"AutoScalingGroupName": "fleet", "autoscaling.PolicyName": "more", "LifecycleHookName": "wait", "LaunchConfigurationName": "old", "LaunchTemplateName": "db",
+		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
+	}
+	maps.Copy(out, accessNames)
+	for x := range store.Topics.List(v) {
+		out["sns.TopicArn"], out["sns.ResourceArn"] = x.ID, x.ID
+	}
+	for x := range store.Subscriptions.List(v) {
+		out["sns.SubscriptionArn"] = x.ID
+	}
+	for x := range store.Certificates.List(v) {
+		out["CertificateArn"] = x.ID
+	}
+	for x := range store.LoadBalancers.List(v) {
+		out["elasticloadbalancing.LoadBalancerArn"], out["elasticloadbalancing.ResourceArns"] = x.ID, x.ID
+	}
+	for x := range store.TargetGroups.List(v) {
+		out["elasticloadbalancing.TargetGroupArn"] = x.ID
+	}
+	for x := range store.Listeners.List(v) {
+		out["elasticloadbalancing.ListenerArn"] = x.ID
+	}
+	for x := range store.Subnets.List(v) {
+		out["SubnetId"] = x.ID
+	}
+	for x := range store.VPCs.List(v) {
+		out["VpcId"], out["PeerVpcId"] = x.ID, x.ID
+	}
+	for x := range store.RouteTables.List(v) {
+		out["RouteTableId"], out["DestinationCidrBlock"] = x.ID, "10.1.0.0/16"
+		if x.Main {
+			out["AssociationId"] = x.MainID
+		}
+	}
+	for x := range store.InternetGateways.List(v) {
+		out["InternetGatewayId"], out["GatewayId"] = x.ID, x.ID
+	}
+	for x := range store.SecurityGroups.List(v) {
+		out["SecurityGroupId"], out["GroupId"], out["ResourceId"], out["SecurityGroup"] = x.ID, x.ID, x.ID, x.Name
+	}
+	for x := range store.SecurityRules.List(v) {
+		out["SecurityGroupRuleId"] = x.ID
+	}
+	for x := range store.KeyPairs.List(v) {
+		out["KeyName"], out["KeyPairId"] = x.Name, x.ID
+	}
+	for x := range store.Interfaces.List(v) {
+		out["NetworkInterfaceId"], out["AttachmentId"] = x.ID, x.AttachmentID
+	}
+	for x := range store.InsightsPaths.List(v) {
+		out["NetworkInsightsPathId"], out["Source"], out["Destination"] = x.ID, x.Source, x.Source
+	}
+	for x := range store.NetworkACLs.List(v) {
+		out["NetworkAclId"] = x.ID
+		for _, association := range x.Subnets {
+			out["AssociationId"] = association
+		}
+	}
+	for x := range store.LaunchTemplates.List(v) {
+		out["LaunchTemplateId"] = x.ID
+	}
+	for x := range store.DedicatedHosts.List(v) {
+		out["HostId"] = x.ID
+	}
+	for x := range store.PlacementGroups.List(v) {
+		out["GroupName"] = x.Name
+	}
+	for x := range store.CapacityReservations.List(v) {
+		out["CapacityReservationId"] = x.ID
+	}
+	for x := range store.Instances.List(v) {
+		out["InstanceId"] = x.ID
+	}
+	for x := range store.Volumes.List(v) {
+		out["VolumeId"] = x.ID
+	}
+	return out
+}
+
+// newDB is a cloud with an account, its network, an image and hosts.
+func newDB(t testing.TB) store.DB {
+	t.Helper()
+	db := store.NewMemory()
+	furnish(t, db, 16)
+	launch(t, db)
+	return db
+}
+
+func furnish(t testing.TB, db store.DB, vcpus int) {
+	t.Helper()
+	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		owned := model.Owned{Account: account, Region: region}
+		if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
+			return err
+		}
+		for _, name := range []string{"1", "2", "3", "4"} {
+			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26, Up: true, UpChanged: tx.Now()}); err != nil {
+				return err
+			}
+		}
+		if _, err := envelope.NewKey(tx, sealing, model.KMSKey{ID: KMSKey, Owned: owned, Policy: "{}"}); err != nil {
+			return err
+		}
+		// Snapshots can be sent to it; no volume is there.
+		if err := store.Hosts.Put(tx, &model.Host{ID: "host-repository", Region: region, Zone: "elsewhere", Name: "repository", Repository: "repo-1", Transfers: true, Up: true, UpChanged: tx.Now()}); err != nil {
+			return err
+		}
+		if err := store.InsightsPaths.Put(tx, &model.InsightsPath{ID: insightsPath, Owned: owned, Source: "eni-0123456789abcdef0", Destination: "eni-0123456789abcdef1", Protocol: "tcp"}); err != nil {
+			return err
+		}
+		for n := range int64(2) {
+			v := &model.LaunchTemplateVersion{ID: store.TemplateVersion(launchTemplate, n+1), Template: launchTemplate, Number: n + 1, Parameters: []byte("{}")}
+			if err := store.LaunchTemplateVersions.Put(tx, v); err != nil {
+				return err
+			}
+		}
+		if err := store.LaunchTemplates.Put(tx, &model.LaunchTemplate{ID: launchTemplate, Owned: owned, Name: "db", Default: 1, Latest: 2, Made: 2}); err != nil {
+			return err
+		}
+		if err := store.Images.Put(tx, &model.Image{ID: image, Owned: owned, Name: "debian", Digest: "00", SizeBytes: 1, VirtualBytes: 1 << 30, Arch: "x86_64", RootDevice: "/dev/xvda", SnapshotID: "snap-0123456789abcdef0", BootMode: "legacy-bios", State: "available", Created: time.Unix(0, 0)}); err != nil {
+			return err
+		}
+		if err := store.Identities.Put(tx, &model.Identity{ID: "AROACARETAKER", Account: account, Kind: model.IAMRole, Name: "caretaker", Path: "/", Role: model.RoleDescription{Trust: trustEC2, MaxSession: 3600}}); err != nil {
+			return err
+		}
+		return ec2.EnsureAccountNetwork(tx, account, region, []string{zone})
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// launch runs an instance with a key pair, and lets it come up.
+func launch(t testing.TB, db store.DB) {
+	t.Helper()
+	var id string
+	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		owned := model.Owned{Account: account, Region: region}
+		if err := store.KeyPairs.Put(tx, &model.KeyPair{ID: "key-0123456789abcdef0", Owned: owned, Name: "admin", Type: "ed25519", PublicKey: "ssh-ed25519 AAAA admin"}); err != nil {
+			return err
+		}
+		run, err := registry().Find(wire.EC2, "RunInstances")
+		if err != nil {
+			return err
+		}
+		in, err := run.Decode(url.Values{"ImageId": {image}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {"1"}, "KeyName": {"admin"}})
+		if err != nil {
+			return err
+		}
+		out, err := run.Call(&action.Call{Tx: tx, Context: context.Background(), Account: account, Region: region}, in)
+		if err != nil {
+			return err
+		}
+		id = *out.(*gen.Reservation).Instances[0].InstanceId
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		i := store.Instances.Get(tx, id)
+		host := store.Boots.Get(tx, model.BootID(id, i.Epoch)).Host
+		return errors.Join(lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{ID: i.RootVolume, State: "created"}),
+			lifecycle.ReportBoot(tx, host, lifecycle.BootReport{Instance: id, Epoch: i.Epoch, Phase: model.PhaseRunning}))
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestCoveragePage keeps docs/api.md as the registry says; MICA_UPDATE=1 writes it.
+func TestCoveragePage(t *testing.T) {
+	file := filepath.Join("..", "..", "..", "docs", "api.md")
+	want := wire.Coverage(registry())
+	if os.Getenv("MICA_UPDATE") != "" {
+		if err := os.WriteFile(file, want, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if have, err := os.ReadFile(file); err != nil || !bytes.Equal(have, want) {
+		t.Errorf("docs/api.md is not what is registered: run make docs (%v)", err)
+	}
+}

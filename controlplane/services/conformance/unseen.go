@@ -1,0 +1,70 @@
+package conformance
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/api/wire/wiretest"
+)
+
+// ofEC2 reports whether a service's things have EC2's ids: Foreign knows them by their kinds.
+func ofEC2(s *wire.Service) bool { return s.Protocols[0] == protocol.EC2Query }
+
+// furnish makes the subject's things of a service.
+func (b *bench) furnish(service *wire.Service) {
+	b.t.Helper()
+	for _, thing := range b.Things[service.Name] {
+		for name, value := range b.Plausible(b.db.Stale()) {
+			thing.Parameters = strings.ReplaceAll(thing.Parameters, "{"+name+"}", value)
+		}
+		a, err := b.Registry.Find(service, thing.Action)
+		if err != nil {
+			b.t.Fatal(err)
+		}
+		if got := b.ask(a, b.signer(a), written(service, thing.Parameters)); got.status/100 != 2 {
+			b.t.Fatalf("%s %s: %s", thing.Action, thing.Parameters, got.text)
+		}
+	}
+}
+
+// unseen: whatever another account asks a service, it gets the same answer whether the first
+// account has things there or none. EC2's own form of this law is CheckForeign.
+func (s Subject) unseen(t *testing.T) {
+	const stranger, rounds = "999999999999", 20
+	for service := range s.Registry.Services() {
+		if ofEC2(service) {
+			continue
+		}
+		changes := false
+		for a := range s.Registry.Actions() {
+			changes = changes || a.Of == service && a.Mutates
+		}
+		if changes && len(s.Things[service.Name]) == 0 {
+			t.Errorf("%s: give requests that make things, so that another account can be shown not to see them", service.Name)
+		}
+		client, r := wiretest.Start(t, service, "11"), rand.New(rand.NewPCG(11, 11))
+		full, empty := s.bench(t), s.bench(t)
+		for other := range s.Registry.Services() { // roles are IAM's, and asked for at STS
+			full.furnish(other)
+		}
+		for a := range s.Registry.Actions() {
+			if a.Of != service || strings.HasPrefix(a.Name, "Put") || strings.HasPrefix(a.Name, "Create") || strings.HasPrefix(a.Name, "Request") || a.Name == "StartSnapshot" || a.Name == "GetSessionToken" || a.Name == "GetFederationToken" || a.Name == "GenerateRandom" {
+				continue // what the stranger gets has a time or a secret of its own
+			}
+			as := &auth.Signer{AccessKey: accessKey + stranger, Secret: secret, Region: s.Region, Service: service.Signs}
+			for i := range rounds {
+				q := s.any(r, service, client.Request(a.Name), full.db.Stale())
+				if i == 0 {
+					q = smallest(a)
+				}
+				if got, want := full.ask(a, as, q), empty.ask(a, as, q); got.withoutID() != want.withoutID() || got.status != want.status {
+					t.Errorf("%s %s: another account's things are seen:\n%s\n%s", a.Name, q, got.text, want.text)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,353 @@
+package dlm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"iter"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// What policies make has these tags, by which they find it again.
+const (
+	TagPolicy   = "aws:dlm:lifecycle-policy-id"
+	TagSchedule = "aws:dlm:lifecycle-schedule-name"
+	TagManaged  = "dlm:managed"
+	TagSource   = "aws:dlm:source" // of an image, its instance
+)
+
+// Runner carries policies out. How far a policy is stands in its row, and is written together with what was made: so
+// each thing is made once, whoever leads.
+type Runner struct {
+	// Registry has EC2's actions.
+	Registry *wire.Registry[*action.Call]
+	// Access says what a policy's role may do. Nil lets it do all in its account.
+	Access interface {
+		Authorize(c *action.Call, want wire.Access) error
+	}
+	Log *slog.Logger
+}
+
+// lookEvery is how often a policy looks for what is too old.
+const lookEvery = time.Hour
+
+// Keys yields the policies that are to be carried out.
+func (r *Runner) Keys(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for p := range store.LifecyclePolicies.List(v) {
+			// From schema 7 on, package backup has taken over the operator's policy.
+			if p.Enabled && (p.Account != "" || !v.Knows(7)) && !yield(p.ID) {
+				return
+			}
+		}
+	}
+}
+
+// Hint passes on a policy that was written.
+func (r *Runner) Hint(_ store.View, w store.Write, hint func(string)) {
+	if _, p, _ := store.LifecyclePolicies.In(w); p != nil {
+		hint(p.ID)
+	}
+}
+
+// Do carries out what is due of a policy, and returns when there is more to do.
+func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	meta := store.Meta{Action: "RunLifecyclePolicy", Actor: "control"}
+	for more := dueNow(db.Stale(), id, now); more; {
+		var failed *targetError
+		err := db.Update(ctx, meta, func(tx *store.Tx) (err error) {
+			more, err = r.step(ctx, tx, id, now)
+			return err
+		})
+		if errors.As(err, &failed) { // nothing of it was done: go on with the next
+			r.Log.Warn("a lifecycle policy could not do something", "policy", id, "target", failed.target, "err", failed.err)
+			more = true
+			err = db.Update(ctx, meta, func(tx *store.Tx) error { return skip(tx, id, failed) })
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	if err := r.expire(ctx, db, id, now); err != nil {
+		return 0, err
+	}
+	wait := lookEvery
+	if p := store.LifecyclePolicies.Get(db.Stale(), id); p != nil {
+		for _, run := range p.Runs {
+			if !run.Due.IsZero() {
+				wait = min(wait, max(run.Due.Sub(now), time.Second))
+			}
+		}
+	}
+	return wait, nil
+}
+
+func dueNow(r store.Reader, id string, now time.Time) bool {
+	p := store.LifecyclePolicies.Get(r, id)
+	return p != nil && slices.ContainsFunc(p.Runs, func(x model.PolicyRun) bool { return !x.Due.IsZero() && !x.Due.After(now) })
+}
+
+// targetError says that something could not be made of a target.
+type targetError struct {
+	run    int
+	target string
+	err    error
+}
+
+// Error implements error.
+func (e *targetError) Error() string { return e.target + ": " + e.err.Error() }
+
+// skip passes over a target, and says why.
+func skip(tx *store.Tx, id string, f *targetError) error {
+	p := store.LifecyclePolicies.Get(tx, id)
+	if p == nil || f.run >= len(p.Runs) {
+		return nil
+	}
+	next := *p
+	next.Runs = slices.Clone(p.Runs)
+	next.Runs[f.run].After, next.Message = f.target, f.Error()
+	return store.LifecyclePolicies.Put(tx, &next)
+}
+
+// step makes one thing that is due, or finds that all of a schedule are made.
+func (r *Runner) step(ctx context.Context, tx *store.Tx, id string, now time.Time) (more bool, err error) {
+	p := store.LifecyclePolicies.Get(tx, id)
+	if p == nil || !p.Enabled {
+		return false, nil
+	}
+	d, err := Details(p)
+	if err != nil {
+		return false, err
+	}
+	for n, s := range schedules(d) {
+		if n >= len(p.Runs) || p.Runs[n].Due.IsZero() || p.Runs[n].Due.After(now) {
+			continue
+		}
+		next := *p
+		next.Runs = slices.Clone(p.Runs)
+		of := targets(tx, p, d, next.Runs[n].After)
+		if of == nil {
+			if next.Runs[n].Due, err = s.due(now); err != nil {
+				return false, err
+			}
+			next.Runs[n].After = ""
+			return true, store.LifecyclePolicies.Put(tx, &next)
+		}
+		if err := r.make(&run{ctx, tx, p, d, s}, of); err != nil {
+			return false, &targetError{n, of.id, err}
+		}
+		next.Runs[n].After = of.id
+		return true, store.LifecyclePolicies.Put(tx, &next)
+	}
+	return false, nil
+}
+
+// target is a volume or an instance that a policy is for.
+type target struct {
+	id string
+	model.Owned
+	tags model.Tags
+}
+
+// targets returns the first of a policy's after another in the order of their ids, or nil.
+func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, after string) (first *target) {
+	kind := cmp.Or(p.Default, "VOLUME")
+	if len(d.ResourceTypes) > 0 {
+		kind = d.ResourceTypes[0]
+	}
+	take := func(id string, of model.Owned, tags model.Tags) {
+		own := p.Account == "" || of == p.Owned
+		if own && id > after && (first == nil || id < first.id) && (p.Default != "" || tagged(tags, d.TargetTags)) {
+			first = &target{id, of, tags}
+		}
+	}
+	if kind == "INSTANCE" {
+		for i := range rowsOf(r, store.Instances, p.Account) {
+			if s := lifecycle.State(r, i); (s == model.StateRunning || s == model.StateStopped) && !excluded(d, i.Tags, "", false) {
+				take(i.ID, i.Owned, i.Tags)
+			}
+		}
+		return first
+	}
+	for v := range rowsOf(r, store.Volumes, p.Account) {
+		root := false
+		if i := store.Instances.Get(r, v.Instance); i != nil {
+			root = i.RootVolume == v.ID
+		}
+		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !excluded(d, v.Tags, v.Type, root) {
+			take(v.ID, v.Owned, v.Tags)
+		}
+	}
+	return first
+}
+
+func rowsOf[R any](r store.Reader, t *store.Table[R], account string) iter.Seq[*R] {
+	if account == "" {
+		return t.List(r)
+	}
+	return t.By(r, "account", account)
+}
+
+// tagged reports whether something has one of some tags.
+func tagged(tags model.Tags, wanted []*dlm.Tag) bool {
+	return slices.ContainsFunc(wanted, func(t *dlm.Tag) bool {
+		v, ok := tags[val(t.Key)]
+		return ok && v == val(t.Value)
+	})
+}
+
+// excluded reports whether a default policy passes something over.
+func excluded(d *dlm.PolicyDetails, tags model.Tags, volumeType string, root bool) bool {
+	e := d.Exclusions
+	return e != nil && (tagged(tags, e.ExcludeTags) || root && val(e.ExcludeBootVolumes) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
+}
+
+// run is what a policy does in a transaction.
+type run struct {
+	ctx    context.Context
+	tx     *store.Tx
+	policy *model.LifecyclePolicy
+	d      *dlm.PolicyDetails
+	s      schedule
+}
+
+// call calls an action of EC2's, as the policy's role.
+func call[Out any](r *Runner, x *run, of model.Owned, name string, in wire.Input) (*Out, error) {
+	a, err := r.Registry.Find(wire.EC2, name)
+	if err != nil {
+		return nil, err
+	}
+	c := &action.Call{Tx: x.tx, Context: x.ctx, Account: of.Account, Region: of.Region, Actor: cmp.Or(x.policy.Role, "operator"), Identity: action.Identity{Account: of.Account, Region: of.Region, Service: "ec2", User: "root", Secure: true}}
+	if x.policy.Account != "" {
+		role := roleOf(x.tx, x.policy.Role)
+		if role == nil {
+			return nil, apierr.New("InvalidRequestException", "The execution role %s is gone.", x.policy.Role)
+		}
+		c.Identity.User, c.Identity.Session = "", &action.Session{Role: role.ID, RoleName: role.Name, Name: "dlm-" + x.policy.ID, Issued: x.tx.Now(), Ends: x.tx.Now().Add(time.Hour)}
+	}
+	if r.Access != nil {
+		err := r.Access.Authorize(c, wire.Access{Action: "ec2:" + name, Resources: func() []wire.Resource { return r.Registry.Resources(a, c, in) }})
+		if err != nil {
+			return nil, err
+		}
+	}
+	out, err := a.Call(c, in)
+	if err != nil {
+		return nil, err
+	}
+	return any(out).(*Out), nil
+}
+
+// make makes what a schedule says of one target.
+func (r *Runner) make(x *run, of *target) error {
+	tags := x.s.tagsFor(of.id, x.tx.Now())
+	if val(x.s.CopyTags) && (len(x.d.ResourceTypes) == 0 || x.d.ResourceTypes[0] == "VOLUME" || *x.d.PolicyType == ofImages) {
+		for k, v := range of.tags {
+			if _, ok := tags[k]; !ok && !reserved(k) {
+				tags[k] = v
+			}
+		}
+	}
+	words := "Created for policy: " + x.policy.ID + " schedule: " + *x.s.Name
+	switch {
+	case *x.d.PolicyType == ofImages:
+		noReboot := x.d.Parameters == nil || orTrue(x.d.Parameters.NoReboot)
+		name := x.policy.ID + "_" + of.id + "_" + x.tx.Now().UTC().Format("20060102T150405Z")
+		out, err := call[gen.CreateImageResult](r, x, of.Owned, "CreateImage", &gen.CreateImageRequest{InstanceId: &of.id, Name: &name, Description: &words, NoReboot: &noReboot, TagSpecifications: append(specs("image", tags), specs("snapshot", tags)...)})
+		if err != nil {
+			return err
+		}
+		return x.mark(*out.ImageId, of.id)
+	case of.id[0] == 'i':
+		return r.makeOfInstance(x, of, words, tags)
+	}
+	out, err := call[gen.Snapshot](r, x, of.Owned, "CreateSnapshot", &gen.CreateSnapshotRequest{VolumeId: &of.id, Description: &words, TagSpecifications: specs("snapshot", tags)})
+	if err != nil {
+		return err
+	}
+	return r.finish(x, of.Owned, *out.SnapshotId)
+}
+
+func orTrue(p *bool) bool { return p == nil || *p }
+
+// makeOfInstance makes snapshots of an instance's volumes at one moment.
+func (r *Runner) makeOfInstance(x *run, of *target, words string, tags model.Tags) error {
+	in := &gen.CreateSnapshotsRequest{InstanceSpecification: &gen.InstanceSpecification{InstanceId: &of.id}, Description: &words, TagSpecifications: specs("snapshot", tags)}
+	if val(x.s.CopyTags) {
+		in.CopyTagsFromSource = new("volume")
+	}
+	if p := x.d.Parameters; p != nil {
+		in.InstanceSpecification.ExcludeBootVolume = p.ExcludeBootVolume
+		for _, v := range lifecycle.DataVolumes(x.tx, store.Instances.Get(x.tx, of.id)) {
+			if tagged(v.Tags, p.ExcludeDataVolumeTags) {
+				in.InstanceSpecification.ExcludeDataVolumeIds = append(in.InstanceSpecification.ExcludeDataVolumeIds, v.ID)
+			}
+		}
+	}
+	out, err := call[gen.CreateSnapshotsResult](r, x, of.Owned, "CreateSnapshots", in)
+	if err != nil {
+		return err
+	}
+	for _, s := range out.Snapshots {
+		if err := r.finish(x, of.Owned, *s.SnapshotId); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// reserved reports whether users cannot set a tag.
+func reserved(key string) bool { return len(key) >= 4 && key[:4] == "aws:" }
+
+func specs(resourceType string, tags model.Tags) []*gen.TagSpecification {
+	if len(tags) == 0 {
+		return nil
+	}
+	out := &gen.TagSpecification{ResourceType: &resourceType}
+	for k, v := range tags {
+		out.Tags = append(out.Tags, &gen.Tag{Key: &k, Value: &v})
+	}
+	return []*gen.TagSpecification{out}
+}
+
+// finish marks a snapshot as the policy's, and shares it.
+func (r *Runner) finish(x *run, of model.Owned, snapshot string) error {
+	if err := x.mark(snapshot, ""); err != nil {
+		return err
+	}
+	for _, s := range x.s.ShareRules {
+		if _, err := call[gen.ModifySnapshotAttributeResult](r, x, of, "ModifySnapshotAttribute", &gen.ModifySnapshotAttributeRequest{SnapshotId: &snapshot, OperationType: new("add"), UserIds: s.TargetAccounts}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mark gives what was made the tags by which the policy finds it again.
+func (x *run) mark(id, source string) error {
+	with := func(tags model.Tags) model.Tags {
+		tags = tags.Clone()
+		tags[TagPolicy], tags[TagSchedule], tags[TagManaged] = x.policy.ID, *x.s.Name, "true"
+		return tags
+	}
+	if s := store.Snapshots.Get(x.tx, id); s != nil {
+		next := *s
+		next.Tags = with(s.Tags)
+		return store.Snapshots.Put(x.tx, &next)
+	}
+	next := *store.Images.Get(x.tx, id)
+	next.Tags = with(next.Tags)
+	next.Tags[TagSource] = source
+	return store.Images.Put(x.tx, &next)
+}

@@ -1,0 +1,211 @@
+package dlm_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/dlm"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const (
+	me     = "111111111111"
+	region = "eu-central-1"
+	host   = "host-1"
+	role   = "arn:aws:iam::" + me + ":role/dlm"
+)
+
+type cloud struct {
+	*dlm.Runner
+	t  *testing.T
+	db *store.Memory
+}
+
+func newCloud(t *testing.T) *cloud {
+	t.Helper()
+	c := &cloud{t: t, db: store.NewMemory(), Runner: &dlm.Runner{
+		Registry: services.New(services.Deps{EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}}),
+		Access:   &iam.Access{}, Log: slog.New(slog.DiscardHandler),
+	}}
+	c.update(func(tx *store.Tx) error {
+		for _, v := range []struct{ id, team string }{{"vol-00000000000000001", "a"}, {"vol-00000000000000002", "a"}, {"vol-00000000000000003", "b"}} {
+			row := &model.Volume{ID: v.id, Owned: model.Owned{Account: me, Region: region}, Host: host, SizeGiB: 1, Type: "gp3", State: model.VolumeAvailable, Made: true, Tags: model.Tags{"team": v.team, "name": v.id}}
+			if err := store.Volumes.Put(tx, row); err != nil {
+				return err
+			}
+		}
+		return store.Hosts.Put(tx, &model.Host{ID: host, Region: region, Zone: region + "a", Up: true, Repository: "repo-1"})
+	})
+	c.iam("CreateRole", "RoleName=dlm&AssumeRolePolicyDocument=%7B%22Version%22%3A%222012-10-17%22%2C%22Statement%22%3A%7B%22Effect%22%3A%22Allow%22%2C%22Principal%22%3A%7B%22Service%22%3A%22dlm.amazonaws.com%22%7D%2C%22Action%22%3A%22sts%3AAssumeRole%22%7D%7D")
+	return c
+}
+
+func (c *cloud) update(fn func(tx *store.Tx) error) {
+	c.t.Helper()
+	if err := c.db.Update(context.Background(), store.Meta{}, fn); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+func (c *cloud) call(service string, r *wire.Request, name string) error {
+	c.t.Helper()
+	a, err := c.Registry.Find(c.Registry.Service(service), name)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	in, err := a.Read(r)
+	if err != nil {
+		return err
+	}
+	return c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		_, err := a.Call(&action.Call{Tx: tx, Context: context.Background(), Account: me, Region: region}, in)
+		return err
+	})
+}
+
+func (c *cloud) iam(name, form string) {
+	c.t.Helper()
+	values, err := url.ParseQuery(form)
+	if err == nil {
+		err = c.call("iam", &wire.Request{Protocol: c.Registry.Service("iam").Protocols[0], Form: values}, name)
+	}
+	if err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// policy makes one of a schedule.
+func (c *cloud) policy(schedule string) string {
+	c.t.Helper()
+	body := `{"ExecutionRoleArn": "` + role + `", "Description": "nightly", "State": "ENABLED", "PolicyDetails": {"ResourceTypes": ["VOLUME"], "TargetTags": [{"Key": "team", "Value": "a"}], "Schedules": [` + schedule + `]}}`
+	if err := c.call("dlm", &wire.Request{Protocol: c.Registry.Service("dlm").Protocols[0], Document: []byte(body)}, "CreateLifecyclePolicy"); err != nil {
+		c.t.Fatal(err)
+	}
+	for p := range store.LifecyclePolicies.List(c.db.Stale()) {
+		return p.ID
+	}
+	return ""
+}
+
+// run has a policy do what is due at a time, and the host make the snapshots. Each is then as old as the time says.
+func (c *cloud) run(id string, now time.Time) time.Duration {
+	c.t.Helper()
+	wait, err := c.Do(context.Background(), c.db, id, now)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	c.update(func(tx *store.Tx) error {
+		for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+			if s.State != model.SnapshotPending {
+				continue
+			}
+			if err := lifecycle.ReportSnapshot(tx, host, lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}); err != nil {
+				return err
+			}
+			row := *store.Snapshots.Get(tx, s.ID)
+			row.Created = now
+			if err := store.Snapshots.Put(tx, &row); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return wait
+}
+
+// kept are the snapshots that there are, by the volume's last digit.
+func (c *cloud) kept() string {
+	var out []string
+	for s := range store.Snapshots.By(c.db.Stale(), "account", me) {
+		out = append(out, s.Volume[len(s.Volume)-1:])
+	}
+	slices.Sort(out)
+	return strings.Join(out, "")
+}
+
+const everyHour = `"CreateRule": {"Interval": 1, "IntervalUnit": "HOURS", "Times": ["00:00"]}`
+
+func TestPolicies(t *testing.T) {
+	c := newCloud(t)
+	id := c.policy(`{"Name": "hourly", "CopyTags": true, "TagsToAdd": [{"Key": "by", "Value": "dlm"}], ` + everyHour + `, "RetainRule": {"Count": 2}}`)
+	due := store.LifecyclePolicies.Get(c.db.Stale(), id).Runs[0].Due
+	c.run(id, due.Add(-time.Minute))
+	if got := c.kept(); got != "" {
+		t.Fatalf("before its time it made %q", got)
+	}
+	// The role may do nothing yet: the policy says so, and goes on with its next run.
+	c.run(id, due)
+	if p := store.LifecyclePolicies.Get(c.db.Stale(), id); c.kept() != "" || !strings.Contains(p.Message, "not authorized") || !p.Runs[0].Due.Equal(due.Add(time.Hour)) {
+		t.Fatalf("without rights: %q, %+v", c.kept(), p)
+	}
+	c.iam("PutRolePolicy", "RoleName=dlm&PolicyName=all&PolicyDocument=%7B%22Version%22%3A%222012-10-17%22%2C%22Statement%22%3A%7B%22Effect%22%3A%22Allow%22%2C%22Action%22%3A%22ec2%3A%2A%22%2C%22Resource%22%3A%22%2A%22%7D%7D")
+	for n, want := range []string{"12", "1122", "1122", "1122"} {
+		now := due.Add(time.Duration(n+1) * time.Hour)
+		c.run(id, now)
+		c.run(id, now) // another leader, or the same once more: nothing is made twice
+		if got := c.kept(); got != want {
+			t.Errorf("after %d runs there are snapshots of %q, and not of %q", n+1, got, want)
+		}
+	}
+	for s := range store.Snapshots.By(c.db.Stale(), "account", me) {
+		if s.Tags["team"] != "a" || s.Tags["by"] != "dlm" || s.Tags[dlm.TagPolicy] != id || s.Tags[dlm.TagSchedule] != "hourly" {
+			t.Errorf("%s has the tags %v", s.ID, s.Tags)
+		}
+	}
+}
+
+func TestRetentionByAge(t *testing.T) {
+	c := newCloud(t)
+	c.iam("PutRolePolicy", "RoleName=dlm&PolicyName=all&PolicyDocument=%7B%22Version%22%3A%222012-10-17%22%2C%22Statement%22%3A%7B%22Effect%22%3A%22Allow%22%2C%22Action%22%3A%22ec2%3A%2A%22%2C%22Resource%22%3A%22%2A%22%7D%7D")
+	id := c.policy(`{"CreateRule": {"CronExpression": "cron(0 3 * * ? *)"}, "RetainRule": {"Interval": 2, "IntervalUnit": "DAYS"}}`)
+	due := store.LifecyclePolicies.Get(c.db.Stale(), id).Runs[0].Due
+	for n, want := range []string{"12", "1122", "1122", "1122"} {
+		c.run(id, due.AddDate(0, 0, n))
+		if n > 0 {
+			c.run(id, due.AddDate(0, 0, n).Add(time.Second))
+		}
+		if got := c.kept(); got != want {
+			t.Errorf("on day %d there are snapshots of %q, and not of %q", n, got, want)
+		}
+	}
+	// The last one of a volume that is gone stays.
+	c.update(func(tx *store.Tx) error {
+		return errors.Join(store.Volumes.Delete(tx, "vol-00000000000000001"), store.Volumes.Delete(tx, "vol-00000000000000002"))
+	})
+	c.run(id, due.AddDate(0, 1, 0))
+	if got := c.kept(); got != "12" {
+		t.Errorf("of volumes that are gone there are snapshots %q", got)
+	}
+}
+
+func TestRefusedPolicies(t *testing.T) {
+	c := newCloud(t)
+	for schedule, says := range map[string]string{
+		`{` + everyHour + `}`: "needs a RetainRule",
+		`{"RetainRule": {"Count": 1}, "CreateRule": {"Interval": 5, "IntervalUnit": "HOURS"}}`:                                                  "1, 2, 3, 4, 6",
+		`{"RetainRule": {"Count": 1}, "CreateRule": {"CronExpression": "every day at three"}}`:                                                  "cron(",
+		`{"RetainRule": {"Count": 1, "Interval": 1, "IntervalUnit": "DAYS"}, ` + everyHour + `}`:                                                "a Count",
+		`{"Name": "a", "RetainRule": {"Count": 1}, ` + everyHour + `, "FastRestoreRule": {"Count": 1, "AvailabilityZones": ["eu-central-1a"]}}`: "not supported",
+		`{"RetainRule": {"Count": 1}, ` + everyHour + `, "VariableTags": [{"Key":"a","Value":"b"}]}`:                                            "instances",
+	} {
+		body := `{"ExecutionRoleArn": "` + role + `", "Description": "nightly", "State": "ENABLED", "PolicyDetails": {"ResourceTypes": ["VOLUME"], "TargetTags": [{"Key": "team", "Value": "a"}], "Schedules": [` + schedule + `]}}`
+		err := c.call("dlm", &wire.Request{Protocol: c.Registry.Service("dlm").Protocols[0], Document: []byte(body)}, "CreateLifecyclePolicy")
+		if !apierr.Is(err, "InvalidRequestException") || !strings.Contains(err.Error(), says) {
+			t.Errorf("%s: %v; it should say %q", schedule, err, says)
+		}
+	}
+}

@@ -1,0 +1,215 @@
+package dlm
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// The kinds of policies that are carried out.
+const (
+	ofSnapshots = "EBS_SNAPSHOT_MANAGEMENT"
+	ofImages    = "IMAGE_MANAGEMENT"
+)
+
+// The default policies' intervals, in days.
+const (
+	defaultCreate = 1
+	defaultRetain = 7
+)
+
+// check refuses what a policy cannot be, and fills in what it is if its maker did not say.
+func check(d *dlm.PolicyDetails, simple bool) error {
+	if d.PolicyType == nil {
+		d.PolicyType = new(ofSnapshots)
+	}
+	switch {
+	case *d.PolicyType != ofSnapshots && *d.PolicyType != ofImages, d.EventSource != nil, d.Actions != nil:
+		return invalid("Policies on events are not supported here.")
+	case len(d.ResourceLocations) > 0 && !slices.Equal(d.ResourceLocations, []string{"CLOUD"}):
+		return invalid("The only ResourceLocation here is CLOUD.")
+	}
+	if simple {
+		create, retain := orNumber(d.CreateInterval, defaultCreate), orNumber(d.RetainInterval, defaultRetain)
+		if create < 1 || create > 7 || retain < 2 || retain > 14 || retain <= create {
+			return invalid("A default policy makes something every 1 to 7 days and keeps it for 2 to 14, which must be longer.")
+		}
+		if len(d.Schedules)+len(d.TargetTags) > 0 || d.CrossRegionCopyTargets != nil {
+			return invalid("A default policy has no Schedules, TargetTags and CrossRegionCopyTargets.")
+		}
+		d.CreateInterval, d.RetainInterval = &create, &retain
+		return nil
+	}
+	switch {
+	case d.ResourceType != nil || val(d.PolicyLanguage) == "SIMPLIFIED":
+		return invalid("ResourceType and the PolicyLanguage SIMPLIFIED are for default policies.")
+	case len(d.ResourceTypes) != 1:
+		return invalid("The policy needs one ResourceType: VOLUME or INSTANCE.")
+	case *d.PolicyType == ofImages && d.ResourceTypes[0] != "INSTANCE":
+		return invalid("Images are made of instances: the ResourceType must be INSTANCE.")
+	case len(d.TargetTags) == 0:
+		return invalid("The policy needs TargetTags, by which it finds volumes or instances.")
+	case len(d.Schedules) == 0 || len(d.Schedules) > 4:
+		return invalid("The policy has %d Schedules. It can have 1 to 4.", len(d.Schedules))
+	case d.Parameters != nil && d.ResourceTypes[0] != "INSTANCE":
+		return invalid("Parameters are for policies on instances.")
+	}
+	names := map[string]bool{}
+	for i, s := range d.Schedules {
+		if s.Name == nil {
+			s.Name = new("Schedule " + strconv.Itoa(i+1))
+		}
+		if names[*s.Name] {
+			return invalid("Two schedules have the name '%s'.", *s.Name)
+		}
+		names[*s.Name] = true
+		if err := checkSchedule(s, d.ResourceTypes[0]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func checkSchedule(s *dlm.Schedule, on string) error {
+	switch {
+	case s.CreateRule == nil:
+		return invalid("The schedule '%s' needs a CreateRule.", *s.Name)
+	case s.RetainRule == nil:
+		return invalid("The schedule '%s' needs a RetainRule.", *s.Name)
+	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD":
+		return invalid("The schedule '%s': CrossRegionCopyRules, FastRestoreRule, ArchiveRule, DeprecateRule, Scripts and other Locations than CLOUD are not supported here.", *s.Name)
+	case len(s.VariableTags) > 0 && on != "INSTANCE":
+		return invalid("The schedule '%s': VariableTags are for policies on instances.", *s.Name)
+	}
+	for _, t := range s.VariableTags {
+		if v := val(t.Value); v != "$(instance-id)" && v != "$(timestamp)" {
+			return invalid("The schedule '%s': the value of a variable tag is $(instance-id) or $(timestamp).", *s.Name)
+		}
+	}
+	r := s.RetainRule
+	if byAge := r.Interval != nil || r.IntervalUnit != nil; byAge == (r.Count != nil) || byAge && (val(r.Interval) < 1 || r.IntervalUnit == nil) || r.Count != nil && (*r.Count < 1 || *r.Count > 1000) {
+		return invalid("The schedule '%s': a RetainRule has a Count from 1 to 1000, or an Interval with its IntervalUnit.", *s.Name)
+	}
+	if _, err := next(s.CreateRule, time.Unix(0, 0)); err != nil {
+		return invalid("The schedule '%s': %v", *s.Name, err)
+	}
+	return nil
+}
+
+func orNumber(p *int64, otherwise int64) int64 {
+	if p == nil {
+		return otherwise
+	}
+	return *p
+}
+
+// next returns when a rule next makes something; zero: never again.
+func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
+	if r.CronExpression != nil {
+		if r.Interval != nil || r.IntervalUnit != nil || len(r.Times) > 0 {
+			return time.Time{}, invalid("A CreateRule has a CronExpression, or an Interval with its IntervalUnit and Times.")
+		}
+		c, err := parseCron(*r.CronExpression)
+		if err != nil {
+			return time.Time{}, err
+		}
+		return c.next(after), nil
+	}
+	hours := val(r.Interval)
+	if !slices.Contains([]int64{1, 2, 3, 4, 6, 8, 12, 24}, hours) || val(r.IntervalUnit) != "HOURS" {
+		return time.Time{}, invalid("The Interval of a CreateRule is 1, 2, 3, 4, 6, 8, 12 or 24 HOURS.")
+	}
+	begins := 9 * time.Hour
+	if len(r.Times) > 0 {
+		at, err := time.Parse("15:04", r.Times[0])
+		if err != nil || len(r.Times) > 1 {
+			return time.Time{}, invalid("Times has one time, such as 09:00.")
+		}
+		begins = time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute
+	}
+	return every(time.Duration(hours)*time.Hour, begins, after), nil
+}
+
+// every returns the first time after another of those that are an interval apart, one of them so long after midnight.
+func every(interval, begins time.Duration, after time.Time) time.Time {
+	day := after.UTC().Truncate(24 * time.Hour)
+	t := day.Add(begins - 24*time.Hour)
+	for !t.After(after) {
+		t = t.Add(interval)
+	}
+	return t
+}
+
+// schedule is one of a policy's, as it is carried out.
+type schedule struct {
+	*dlm.Schedule
+	days int // a default policy's interval
+}
+
+// schedules returns a policy's. A default policy has one.
+func schedules(d *dlm.PolicyDetails) []schedule {
+	if d.ResourceType == nil {
+		var out []schedule
+		for _, s := range d.Schedules {
+			out = append(out, schedule{Schedule: s})
+		}
+		return out
+	}
+	return []schedule{{days: int(orNumber(d.CreateInterval, defaultCreate)), Schedule: &dlm.Schedule{
+		Name: new("Default"), CopyTags: d.CopyTags, CreateRule: &dlm.CreateRule{Interval: new(int64(24)), IntervalUnit: new("HOURS")},
+		RetainRule: &dlm.RetainRule{Interval: new(orNumber(d.RetainInterval, defaultRetain)), IntervalUnit: new("DAYS")},
+	}}}
+}
+
+// due returns when the schedule next makes something.
+func (s schedule) due(after time.Time) (time.Time, error) {
+	if s.days > 1 {
+		after = after.AddDate(0, 0, s.days-1)
+	}
+	return next(s.CreateRule, after)
+}
+
+// Begin returns the runs of a policy that begins now.
+func Begin(d *dlm.PolicyDetails, now time.Time) ([]model.PolicyRun, error) {
+	var out []model.PolicyRun
+	for _, s := range schedules(d) {
+		due, err := next(s.CreateRule, now)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, model.PolicyRun{Due: due})
+	}
+	return out, nil
+}
+
+// expires returns when something that a schedule made is deleted for its age; ok is false where the count decides.
+func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
+	n := int(val(s.RetainRule.Interval))
+	switch val(s.RetainRule.IntervalUnit) {
+	case "DAYS":
+		return made.AddDate(0, 0, n), true
+	case "WEEKS":
+		return made.AddDate(0, 0, 7*n), true
+	case "MONTHS":
+		return made.AddDate(0, n, 0), true
+	case "YEARS":
+		return made.AddDate(n, 0, 0), true
+	}
+	return time.Time{}, false
+}
+
+// tagsFor are those that a schedule gives to what it makes.
+func (s schedule) tagsFor(instance string, now time.Time) model.Tags {
+	out := model.Tags{}
+	for _, t := range s.TagsToAdd {
+		out[val(t.Key)] = val(t.Value)
+	}
+	for _, t := range s.VariableTags {
+		out[val(t.Key)] = strings.NewReplacer("$(instance-id)", instance, "$(timestamp)", now.UTC().Format("2006-01-02T15:04:05Z")).Replace(val(t.Value))
+	}
+	return out
+}

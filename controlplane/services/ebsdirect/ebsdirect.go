@@ -1,0 +1,135 @@
+// Package ebsdirect has the EBS direct APIs: snapshots read and written block by block. The blocks are those of the hosts'
+// repository, one to one, and go by way of a host that reaches it.
+package ebsdirect
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// blockSize is that of all blocks, in bytes.
+const blockSize = 512 << 10
+
+// blocksPerGiB is how many of them a GiB of a volume has.
+const blocksPerGiB = 1 << 30 / blockSize
+
+// Deps is what the actions need besides the store.
+type Deps struct {
+	// Command has a host do something, and waits for its reply. Nil is for a cloud without hosts.
+	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+	// Keys are what the keys of encrypted snapshots are sealed with in the state.
+	Keys *seal.Keyring
+}
+
+type api struct{ deps Deps }
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call], deps Deps) {
+	r.Add(ebs.Service)
+	a := &api{deps}
+	spec := func(name string) wire.Spec { return wire.Spec{Service: "ebs", Name: name, Resource: "snapshot"} }
+	hosts := func(name string) wire.Spec { s := spec(name); s.Hosts = true; return s }
+	mutates := func(name string) wire.Spec { s := spec(name); s.Mutates = true; return s }
+	wire.Handle(r, hosts("ListSnapshotBlocks"), a.listSnapshotBlocks)
+	wire.Handle(r, hosts("ListChangedBlocks"), a.listChangedBlocks)
+	wire.Handle(r, hosts("GetSnapshotBlock"), a.getSnapshotBlock)
+	wire.Handle(r, mutates("StartSnapshot"), a.startSnapshot)
+	wire.Handle(r, hosts("PutSnapshotBlock"), a.putSnapshotBlock)
+	wire.Handle(r, mutates("CompleteSnapshot"), completeSnapshot)
+	registerResources(r)
+}
+
+// registerResources says on which snapshots policies decide the actions.
+func registerResources(r *wire.Registry[*action.Call]) {
+	of := func(c *action.Call, names ...*string) (out []wire.Resource) {
+		for _, id := range names {
+			if id == nil {
+				continue
+			}
+			res := wire.Resource{ARN: "arn:aws:ec2:" + c.Region + "::snapshot/" + *id, Keys: map[string][]string{}}
+			if s := store.Snapshots.Get(c, *id); s != nil && s.OwnedBy(c.Account, c.Region) {
+				for k, v := range s.Tags {
+					res.Keys["aws:ResourceTag/"+k] = []string{v}
+				}
+			}
+			out = append(out, res)
+		}
+		return out
+	}
+	wire.Resources(r, "ebs:ListSnapshotBlocks", func(c *action.Call, in *ebs.ListSnapshotBlocksRequest) []wire.Resource { return of(c, in.SnapshotId) })
+	wire.Resources(r, "ebs:ListChangedBlocks", func(c *action.Call, in *ebs.ListChangedBlocksRequest) []wire.Resource {
+		return of(c, in.FirstSnapshotId, in.SecondSnapshotId)
+	})
+	wire.Resources(r, "ebs:GetSnapshotBlock", func(c *action.Call, in *ebs.GetSnapshotBlockRequest) []wire.Resource { return of(c, in.SnapshotId) })
+	wire.Resources(r, "ebs:PutSnapshotBlock", func(c *action.Call, in *ebs.PutSnapshotBlockRequest) []wire.Resource { return of(c, in.SnapshotId) })
+	wire.Resources(r, "ebs:CompleteSnapshot", func(c *action.Call, in *ebs.CompleteSnapshotRequest) []wire.Resource { return of(c, in.SnapshotId) })
+	wire.Resources(r, "ebs:StartSnapshot", func(c *action.Call, in *ebs.StartSnapshotRequest) []wire.Resource {
+		res := wire.Resource{ARN: "arn:aws:ec2:" + c.Region + "::snapshot/*", Keys: map[string][]string{}}
+		for _, t := range in.Tags {
+			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
+			res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+		}
+		if in.ParentSnapshotId != nil {
+			res.Keys["ebs:ParentSnapshot"] = []string{"arn:aws:ec2:" + c.Region + "::snapshot/" + *in.ParentSnapshotId}
+		}
+		return []wire.Resource{res}
+	})
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("ValidationException", format, args...)
+}
+
+// unavailable is for what a host could not do: clients try again.
+func unavailable(id string, err error) error {
+	return apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "The blocks of the snapshot '%s' are out of reach: %v", id, err)
+}
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// readable returns a snapshot whose blocks the caller may read.
+func readable(c *action.Call, id string) (*model.Snapshot, error) {
+	if !ids.Valid(ids.Snapshot, id) {
+		return nil, invalid("The snapshot ID '%.100s' is not valid.", id)
+	}
+	s := store.Snapshots.Get(c, id)
+	if s == nil || !lifecycle.MayUse(c, s, c.Account, c.Region) {
+		for i := range store.Images.By(c, "account", c.Account) {
+			if i.SnapshotID == id && i.Region == c.Region && i.Digest != "" {
+				return nil, invalid("The snapshot '%s' is the file of the imported image %s, which has no blocks. Make a volume of it, and a snapshot of that.", id, i.ID)
+			}
+		}
+		return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The snapshot '%s' does not exist.", id)
+	}
+	switch {
+	case s.State != model.SnapshotCompleted:
+		return nil, invalid("The snapshot '%s' is %s: only completed ones can be read.", id, s.State)
+	case s.Tier.Away(c.Now()):
+		return nil, invalid("The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", id)
+	}
+	return s, nil
+}
+
+// tokenLife is how long the tokens of blocks are good.
+const tokenLife = 7 * 24 * time.Hour
+
+// expiry is when tokens end that are given out now.
+func expiry(c *action.Call) *time.Time { return new(c.Now().Add(tokenLife).Truncate(time.Second)) }

@@ -1,0 +1,210 @@
+package ebsdirect
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// A page of a list has so many blocks unless its reader wants less. Fewer than the least are not given out.
+const (
+	mostBlocks  = 10_000
+	leastBlocks = 100
+)
+
+// page is what a request asks for of a list of blocks.
+type page struct {
+	from  int64
+	limit int32
+}
+
+// pageOf reads it. A token is where to go on, and of which list.
+func pageOf(list string, next *string, most, start *int64) (page, error) {
+	p := page{from: val(start), limit: mostBlocks}
+	if most != nil {
+		p.limit = int32(min(max(*most, leastBlocks), mostBlocks))
+	}
+	if next == nil {
+		return p, nil
+	}
+	b, err := base64.RawURLEncoding.DecodeString(*next)
+	of, at, ok := strings.Cut(string(b), "@")
+	if p.from, _ = strconv.ParseInt(at, 10, 64); err != nil || !ok || of != list || p.from < 0 {
+		return p, invalid("The NextToken is not of this list.")
+	}
+	return p, nil
+}
+
+func nextToken(list string, next int64) *string {
+	if next < 0 {
+		return nil
+	}
+	return new(base64.RawURLEncoding.EncodeToString([]byte(fmt.Sprintf("%s@%d", list, next))))
+}
+
+// blocks asks a host for a list. First may be nil.
+func (a *api) blocks(c *action.Call, first, s *model.Snapshot, p page) (*agentpb.BlockList, error) {
+	key, err := a.key(c, s)
+	if err != nil {
+		return nil, err
+	}
+	q := &agentpb.ListBlocks{Snapshot: s.ID, Key: key, From: p.from, Limit: p.limit}
+	if first != nil {
+		if q.FirstKey, err = a.key(c, first); err != nil {
+			return nil, err
+		}
+		q.First = first.ID
+	}
+	b, err := a.ask(c, s, &agentpb.Command{Kind: &agentpb.Command_ListBlocks{ListBlocks: q}})
+	if err != nil {
+		return nil, err
+	}
+	out := new(agentpb.BlockList)
+	if err := proto.Unmarshal(b, out); err != nil || len(out.Has) != len(out.Indexes) {
+		return nil, fmt.Errorf("the list of blocks of %s cannot be read: %v", s.ID, err)
+	}
+	return out, nil
+}
+
+// key returns what the blocks of a snapshot are sealed with.
+func (a *api) key(c *action.Call, s *model.Snapshot) ([]byte, error) {
+	if s.KMSKey == "" {
+		return s.Key, nil
+	}
+	key, err := envelope.DataKey(c, a.deps.Keys, s.Key)
+	if _, refused := errors.AsType[*apierr.Error](err); err != nil && !refused {
+		err = unavailable(s.ID, err)
+	}
+	return key, err
+}
+
+// ask has a host that reaches a snapshot's repository do something.
+func (a *api) ask(c *action.Call, s *model.Snapshot, command *agentpb.Command) ([]byte, error) {
+	if a.deps.Command == nil {
+		return nil, invalid("This server has no way to the hosts' snapshots.")
+	}
+	r, err := a.deps.Command(c, lifecycle.Reader(c, s), command)
+	if err != nil {
+		return nil, unavailable(s.ID, err)
+	}
+	return r.Data, nil
+}
+
+func (a *api) listSnapshotBlocks(c *action.Call, in *ebs.ListSnapshotBlocksRequest) (*ebs.ListSnapshotBlocksResponse, error) {
+	s, err := readable(c, *in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	p, err := pageOf(s.ID, in.NextToken, in.MaxResults, in.StartingBlockIndex)
+	if err != nil {
+		return nil, err
+	}
+	found, err := a.blocks(c, nil, s, p)
+	if err != nil {
+		return nil, err
+	}
+	ends := expiry(c)
+	out := &ebs.ListSnapshotBlocksResponse{Blocks: []*ebs.Block{}, ExpiryTime: ends, VolumeSize: new(int64(s.SizeGiB)), BlockSize: new(int64(blockSize)), NextToken: nextToken(s.ID, found.Next)}
+	for _, i := range found.Indexes {
+		out.Blocks = append(out.Blocks, &ebs.Block{BlockIndex: &i, BlockToken: blockToken(s, i, *ends)})
+	}
+	return out, nil
+}
+
+func (a *api) listChangedBlocks(c *action.Call, in *ebs.ListChangedBlocksRequest) (*ebs.ListChangedBlocksResponse, error) {
+	s, err := readable(c, *in.SecondSnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	var first *model.Snapshot
+	list := s.ID
+	if in.FirstSnapshotId != nil {
+		if first, err = readable(c, *in.FirstSnapshotId); err != nil {
+			return nil, err
+		}
+		if first.Line != s.Line && (first.Volume != s.Volume || s.Volume == lifecycle.UnknownVolume) || first.Repository != s.Repository {
+			return nil, invalid("The snapshots '%s' and '%s' are not of one volume: what changed between them is not known.", first.ID, s.ID)
+		}
+		list = first.ID + ":" + s.ID
+	}
+	p, err := pageOf(list, in.NextToken, in.MaxResults, in.StartingBlockIndex)
+	if err != nil {
+		return nil, err
+	}
+	found, err := a.blocks(c, first, s, p)
+	if err != nil {
+		return nil, err
+	}
+	ends := expiry(c)
+	out := &ebs.ListChangedBlocksResponse{ChangedBlocks: []*ebs.ChangedBlock{}, ExpiryTime: ends, VolumeSize: new(int64(s.SizeGiB)), BlockSize: new(int64(blockSize)), NextToken: nextToken(list, found.Next)}
+	for n, i := range found.Indexes {
+		b := &ebs.ChangedBlock{BlockIndex: &i}
+		if found.Has[n]&1 != 0 {
+			b.FirstBlockToken = blockToken(first, i, *ends)
+		}
+		if found.Has[n]&2 != 0 {
+			b.SecondBlockToken = blockToken(s, i, *ends)
+		}
+		out.ChangedBlocks = append(out.ChangedBlocks, b)
+	}
+	return out, nil
+}
+
+// blockToken lets a block of a snapshot be read for a while. It begins with its end.
+func blockToken(s *model.Snapshot, index int64, ends time.Time) *string {
+	b := binary.BigEndian.AppendUint64(nil, uint64(ends.Unix()))
+	m := hmac.New(sha256.New, s.Key)
+	fmt.Fprintf(m, "token of block %d of %s until %d", index, s.ID, ends.Unix())
+	return new(base64.StdEncoding.EncodeToString(m.Sum(b)))
+}
+
+func (a *api) getSnapshotBlock(c *action.Call, in *ebs.GetSnapshotBlockRequest) (*ebs.GetSnapshotBlockResponse, error) {
+	s, err := readable(c, *in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	b, err := base64.StdEncoding.DecodeString(*in.BlockToken)
+	if err != nil || len(b) != 8+sha256.Size {
+		return nil, invalid("The BlockToken is not valid.")
+	}
+	ends := time.Unix(int64(binary.BigEndian.Uint64(b)), 0)
+	switch {
+	case !hmac.Equal([]byte(*in.BlockToken), []byte(*blockToken(s, *in.BlockIndex, ends))):
+		return nil, invalid("The BlockToken is not of the block %d of the snapshot '%s'.", *in.BlockIndex, s.ID)
+	case c.Now().After(ends):
+		return nil, invalid("The BlockToken has expired: list the blocks again.")
+	}
+	key, err := a.key(c, s)
+	if err != nil {
+		return nil, err
+	}
+	data, err := a.ask(c, s, &agentpb.Command{Kind: &agentpb.Command_GetBlock{GetBlock: &agentpb.GetBlock{Snapshot: s.ID, Key: key, Index: *in.BlockIndex}}})
+	if err != nil {
+		return nil, err
+	}
+	return &ebs.GetSnapshotBlockResponse{DataLength: new(int64(len(data))), BlockData: data, Checksum: checksum(data), ChecksumAlgorithm: new(sha256Name)}, nil
+}
+
+const sha256Name = "SHA256"
+
+func checksum(b []byte) *string {
+	sum := sha256.Sum256(b)
+	return new(base64.StdEncoding.EncodeToString(slices.Clone(sum[:])))
+}

@@ -1,0 +1,151 @@
+package ebsdirect
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	maxSize     = 64 << 10 // GiB
+	maxTags     = 50
+	maxOpen     = 100 // snapshots that an account sends at once
+	patience    = 60  // minutes
+	minPatience = 10
+	maxPatience = 72 * 60
+)
+
+func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.StartSnapshotResponse, error) {
+	wait := patience
+	if in.Timeout != nil {
+		wait = int(*in.Timeout)
+	}
+	switch {
+	case *in.VolumeSize < 1 || *in.VolumeSize > maxSize:
+		return nil, invalid("A VolumeSize of %d GiB is not between 1 and %d.", *in.VolumeSize, maxSize)
+	case wait < minPatience || wait > maxPatience:
+		return nil, invalid("A Timeout of %d minutes is not between %d and %d.", wait, minPatience, maxPatience)
+	case in.ParentSnapshotId != nil && (in.Encrypted != nil || in.KmsKeyArn != nil):
+		return nil, invalid("Encrypted and KmsKeyArn are the parent snapshot's: leave them out with ParentSnapshotId.")
+	case in.KmsKeyArn != nil && !val(in.Encrypted):
+		return nil, invalid("KmsKeyArn is for snapshots that are Encrypted.")
+	case len(in.Tags) > maxTags:
+		return nil, invalid("The request has %d tags. A snapshot can have %d.", len(in.Tags), maxTags)
+	}
+	s := model.Snapshot{
+		Owned: model.Owned{Account: c.Account, Region: c.Region}, SizeGiB: int(*in.VolumeSize), Description: val(in.Description), Tags: model.Tags{},
+		Upload: model.SnapshotUpload{Patience: time.Duration(wait) * time.Minute},
+	}
+	for _, t := range in.Tags {
+		s.Tags[val(t.Key)] = val(t.Value)
+	}
+	open := 0
+	for x := range store.Snapshots.By(c, "open", "open") {
+		if x.Account == c.Account {
+			open++
+		}
+	}
+	if open >= maxOpen {
+		return nil, apierr.New("ConcurrentLimitExceededException", "The account has %d snapshots that wait for blocks, which is the most that it may have. Complete or delete some.", open)
+	}
+	var parent *model.Snapshot
+	if in.ParentSnapshotId != nil {
+		var err error
+		if parent, err = readable(c, *in.ParentSnapshotId); err != nil {
+			return nil, err
+		}
+		if parent.SizeGiB > s.SizeGiB {
+			return nil, invalid("A VolumeSize of %d GiB is smaller than that of the parent snapshot, %d GiB.", s.SizeGiB, parent.SizeGiB)
+		}
+	}
+	if parent == nil {
+		var err error
+		if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.deps.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
+			return nil, err
+		}
+	}
+	made, err := lifecycle.OpenSnapshot(c.Tx, parent, s)
+	if errors.Is(err, lifecycle.ErrNoRepository) {
+		return nil, invalid("There can be no snapshot: %v.", err)
+	} else if err != nil {
+		return nil, err
+	}
+	c.Made = made.ID
+	out := &ebs.StartSnapshotResponse{
+		SnapshotId: &made.ID, OwnerId: &made.Account, Status: new("pending"), StartTime: new(made.Created.Truncate(time.Millisecond)), VolumeSize: in.VolumeSize, BlockSize: new(int64(blockSize)),
+		Description: in.Description, Tags: in.Tags, ParentSnapshotId: in.ParentSnapshotId,
+	}
+	if made.KMSKey != "" {
+		out.KmsKeyArn, out.SseType = &made.KMSKey, new("sse-kms")
+	}
+	return out, nil
+}
+
+// open returns a snapshot of the caller's that takes blocks.
+func open(c *action.Call, id string) (*model.Snapshot, error) {
+	if !ids.Valid(ids.Snapshot, id) {
+		return nil, invalid("The snapshot ID '%.100s' is not valid.", id)
+	}
+	s := store.Snapshots.Get(c, id)
+	switch {
+	case s == nil || !s.OwnedBy(c.Account, c.Region):
+		return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The snapshot '%s' does not exist.", id)
+	case !s.Open():
+		return nil, invalid("The snapshot '%s' takes no blocks: it is %s.", id, s.State)
+	}
+	return s, nil
+}
+
+func (a *api) putSnapshotBlock(c *action.Call, in *ebs.PutSnapshotBlockRequest) (*ebs.PutSnapshotBlockResponse, error) {
+	if *in.DataLength != blockSize || len(in.BlockData) != blockSize {
+		return nil, invalid("BlockData has %d bytes, and DataLength says %d. Both must be %d.", len(in.BlockData), *in.DataLength, blockSize)
+	}
+	s, err := open(c, *in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case *in.BlockIndex < 0 || *in.BlockIndex >= int64(s.SizeGiB)*blocksPerGiB:
+		return nil, invalid("The block %d is not in a volume of %d GiB.", *in.BlockIndex, s.SizeGiB)
+	case *in.Checksum != *checksum(in.BlockData):
+		return nil, invalid("The Checksum is not that of the block's data.")
+	}
+	key, err := a.key(c, s)
+	if err != nil {
+		return nil, err
+	}
+	_, err = a.ask(c, s, &agentpb.Command{Kind: &agentpb.Command_PutBlock{PutBlock: &agentpb.PutBlock{Snapshot: s.ID, Key: key, Index: *in.BlockIndex, Data: in.BlockData}}})
+	if err != nil {
+		return nil, err
+	}
+	return &ebs.PutSnapshotBlockResponse{Checksum: in.Checksum, ChecksumAlgorithm: new(sha256Name)}, nil
+}
+
+func completeSnapshot(c *action.Call, in *ebs.CompleteSnapshotRequest) (*ebs.CompleteSnapshotResponse, error) {
+	s, err := open(c, *in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	var sum []byte
+	if in.Checksum != nil {
+		if sum, err = base64.StdEncoding.DecodeString(*in.Checksum); err != nil || len(sum) != sha256.Size {
+			return nil, invalid("The Checksum is no SHA-256 in Base64.")
+		}
+	}
+	if *in.ChangedBlocksCount < 0 || *in.ChangedBlocksCount > int64(s.SizeGiB)*blocksPerGiB {
+		return nil, invalid("A volume of %d GiB cannot have %d changed blocks.", s.SizeGiB, *in.ChangedBlocksCount)
+	}
+	return &ebs.CompleteSnapshotResponse{Status: new("pending")}, lifecycle.CloseSnapshot(c.Tx, s, *in.ChangedBlocksCount, sum)
+}

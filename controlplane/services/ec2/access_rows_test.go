@@ -1,0 +1,35 @@
+package ec2
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+)
+
+// An action without a row would be decided by policies that say "*" alone, whatever it changes.
+func TestEveryActionHasItsAccess(t *testing.T) {
+	r := wire.NewRegistry[*action.Call]()
+	Register(r, Deps{})
+	for a := range r.Actions() {
+		if _, known := decided(a.Name); !known {
+			t.Errorf("%s has no row in access: say on which types of resources policies decide it", a.Name)
+		}
+	}
+	for name := range access {
+		if !wire.EC2.Knows(name) {
+			t.Errorf("access has a row for %s, which EC2 lacks", name)
+		}
+		types, _ := decided(name)
+		for _, kind := range types {
+			if kind = strings.TrimLeft(kind, "+?"); kind == "*" {
+				continue
+			}
+			if !slices.ContainsFunc(taggables, func(t taggable) bool { return t.resourceType == kind }) {
+				t.Errorf("%s is decided on %q, which is not among the taggables of tag.go", name, kind)
+			}
+		}
+	}
+}

@@ -1,0 +1,95 @@
+package ec2
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The boot modes of images. Instances have one of the first two.
+const (
+	bootBIOS       = "legacy-bios"
+	bootUEFI       = "uefi"
+	bootPreferUEFI = "uefi-preferred"
+
+	tpm20 = "v2.0"
+)
+
+// firmwareOf is what an image's guests start by on a type of instance, of what hosts have.
+func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error) {
+	supported := slices.Contains(bootModes(instanceType), bootUEFI)
+	switch {
+	case image.BootMode == bootUEFI && !supported:
+		return nil, apierr.New("InvalidParameterValue", "The %s instance type does not support an AMI with a boot mode of UEFI. Only instance types built on the Nitro System support UEFI. Specify an instance type that supports UEFI, and try again.", instanceType.Name)
+	case image.BootMode != bootUEFI && (image.BootMode != bootPreferUEFI || !supported):
+		return nil, nil
+	}
+	var out []string
+	if image.SecureBoot {
+		out = append(out, model.FirmwareSecureBoot)
+	}
+	if image.TPM != "" {
+		out = append(out, model.FirmwareTPM)
+	}
+	out = append(out, model.FirmwareUEFI)
+	if len(image.UefiData) > 0 {
+		out = append(out, model.FirmwareVariables)
+	}
+	return out, nil
+}
+
+// checkBootMode refuses what an image cannot say of how its guests start.
+func checkBootMode(mode, tpm string, secure bool) error {
+	invalid := func(value, parameter, expected string) error {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting %s.", clip(value), parameter, expected)
+	}
+	switch {
+	case !slices.Contains([]string{"", bootBIOS, bootUEFI, bootPreferUEFI}, mode):
+		return invalid(mode, "bootMode", "legacy-bios, uefi or uefi-preferred")
+	case tpm != "" && tpm != tpm20:
+		return invalid(tpm, "tpmSupport", tpm20)
+	case (tpm != "" || secure) && mode != bootUEFI:
+		return apierr.New("InvalidParameterCombination", "A TPM and Secure Boot need the boot mode 'uefi'; it is '%s'.", cmp.Or(mode, bootBIOS))
+	}
+	return nil
+}
+
+// placeByFirmware places a launch on hosts that have what its image's guests start by. Where
+// UEFI is only preferred and no host has room and UEFI, they start by a BIOS.
+func (a *API) placeByFirmware(c *action.Call, l *launch, r scheduler.Request) (scheduler.Placement, scheduler.Explanation) {
+	view := lifecycle.View(c, c.Region, a.deps.Placement)
+	r.Firmware = l.firmware
+	place, why := scheduler.Place(view, r)
+	if len(place.Assignments) == 0 && len(l.firmware) > 0 && l.image.BootMode == bootPreferUEFI {
+		l.firmware, r.Firmware = nil, nil
+		place, why = scheduler.Place(view, r)
+	}
+	return place, why
+}
+
+// noFirmware is the error for a request that no host can do, as none has the firmware.
+func noFirmware(zones []string) error {
+	return apierr.New("Unsupported", "The requested configuration is currently not supported: the image wants UEFI, and no host of the Availability Zone (%s) has what it wants. Install the package ovmf on the hosts, and for a TPM swtpm and swtpm-tools.", strings.Join(zones, ", "))
+}
+
+// currentBootMode is how an instance's guests start.
+func currentBootMode(i *model.Instance) string {
+	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
+		return bootUEFI
+	}
+	return bootBIOS
+}
+
+// tpmSupport is EC2's word for the TPM that an instance's guests have.
+func tpmSupport(i *model.Instance) *string {
+	if slices.Contains(i.Firmware, model.FirmwareTPM) {
+		return new(tpm20)
+	}
+	return nil
+}

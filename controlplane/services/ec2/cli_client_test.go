@@ -1,0 +1,50 @@
+package ec2_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+// TestEveryActionByCLI calls every action of EC2's with the AWS CLI, as
+// testdata/cli.txt says, and looks at the answers. An action that the script does not
+// call with success is a failure: whoever adds an action adds its command.
+func TestEveryActionByCLI(t *testing.T) {
+	testkit.NotShort(t)
+	t.Parallel()
+	c, address := serveCloud(t)
+	c.fleet(6)
+	c.update(func(tx *store.Tx) (err error) {
+		for h := range store.Hosts.List(tx) {
+			by := *h
+			by.Firmware = []string{model.FirmwareUEFI, model.FirmwareVariables}
+			err = errors.Join(err, store.Hosts.Put(tx, &by))
+		}
+		return err
+	})
+	c.imports()
+	c.profiles("web", "db")
+	c.retains(model.RetainSnapshots, "keep")
+	c.retains(model.RetainImages, "keep")
+	c.retains(model.RetainVolumes, "keep")
+	key := filepath.Join(t.TempDir(), "key.pub")
+	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
+	for i := range store.Instances.List(c.db.Stale()) {
+		if i.RebootCount != 1 {
+			t.Errorf("%s was rebooted %d times", i.ID, i.RebootCount) // no answer shows it
+		}
+	}
+	for a := range c.reg.Actions() {
+		if a.Service == "ec2" { // internal/e2e has the other services
+			wantCalled(a.Service, a.Name)
+		}
+	}
+}

@@ -1,0 +1,258 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"net/http"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+func (a *API) registerEncryption(r *wire.Registry[*action.Call]) {
+	change := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "account", Mutates: true} }
+	wire.Handle(r, wire.Spec{Name: "GetEbsEncryptionByDefault", Resource: "account"}, func(c *action.Call, _ *gen.GetEbsEncryptionByDefaultRequest) (*gen.GetEbsEncryptionByDefaultResult, error) {
+		return &gen.GetEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(ebsDefaults(c).Encrypted)}, nil
+	})
+	wire.Handle(r, change("EnableEbsEncryptionByDefault"), func(c *action.Call, _ *gen.EnableEbsEncryptionByDefaultRequest) (*gen.EnableEbsEncryptionByDefaultResult, error) {
+		return &gen.EnableEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(true)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.Encrypted = true })
+	})
+	wire.Handle(r, change("DisableEbsEncryptionByDefault"), func(c *action.Call, _ *gen.DisableEbsEncryptionByDefaultRequest) (*gen.DisableEbsEncryptionByDefaultResult, error) {
+		return &gen.DisableEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(false)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.Encrypted = false })
+	})
+	wire.Handle(r, wire.Spec{Name: "GetEbsDefaultKmsKeyId", Resource: "account"}, func(c *action.Call, _ *gen.GetEbsDefaultKmsKeyIdRequest) (*gen.GetEbsDefaultKmsKeyIdResult, error) {
+		return &gen.GetEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(ebsDefaults(c).KMSKey, envelope.EBSAlias))}, nil
+	})
+	wire.Handle(r, change("ModifyEbsDefaultKmsKeyId"), a.modifyDefaultKey)
+	wire.Handle(r, change("ResetEbsDefaultKmsKeyId"), func(c *action.Call, _ *gen.ResetEbsDefaultKmsKeyIdRequest) (*gen.ResetEbsDefaultKmsKeyIdResult, error) {
+		return &gen.ResetEbsDefaultKmsKeyIdResult{KmsKeyId: new(envelope.EBSAlias)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = "" })
+	})
+}
+
+func (a *API) modifyDefaultKey(c *action.Call, in *gen.ModifyEbsDefaultKmsKeyIdRequest) (*gen.ModifyEbsDefaultKmsKeyIdResult, error) {
+	if in.KmsKeyId == nil {
+		return nil, missing("kmsKeyId")
+	}
+	arn := ""
+	if *in.KmsKeyId != envelope.EBSAlias {
+		k, err := namedKey(c, *in.KmsKeyId)
+		if err != nil {
+			return nil, err
+		}
+		arn = k.ARN()
+	}
+	return &gen.ModifyEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(arn, envelope.EBSAlias))}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = arn })
+}
+
+// ebsDefaults are the caller's for new volumes in the region.
+func ebsDefaults(c *action.Call) model.EBSDefaults {
+	if account := store.Accounts.Get(c, c.Account); account != nil {
+		return account.EBS[c.Region]
+	}
+	return model.EBSDefaults{}
+}
+
+// callersAccount returns a copy of the caller's account, to change a setting in.
+func callersAccount(c *action.Call) model.Account {
+	if account := store.Accounts.Get(c, c.Account); account != nil {
+		return *account
+	}
+	return model.Account{ID: c.Account, Created: c.Now()}
+}
+
+func changeEBSDefaults(c *action.Call, change func(*model.EBSDefaults)) error {
+	if !c.Knows(2) {
+		return store.ErrUpgrading
+	}
+	next := callersAccount(c)
+	next.EBS = maps.Clone(next.EBS)
+	if next.EBS == nil {
+		next.EBS = map[string]model.EBSDefaults{}
+	}
+	d := next.EBS[c.Region]
+	change(&d)
+	if next.EBS[c.Region] = d; d == (model.EBSDefaults{}) {
+		delete(next.EBS, c.Region)
+	}
+	return store.Accounts.Put(c.Tx, &next)
+}
+
+// encryption is what a request says of a new volume or snapshot.
+type encryption struct {
+	on  bool
+	key string // an id, an ARN or an alias; empty: the default
+}
+
+func encryptionOf(on *bool, key *string) encryption { return encryption{val(on), val(key)} }
+
+// checkEncryption refuses a key for nothing.
+func checkEncryption(on *bool, key *string) error {
+	if val(key) != "" && !val(on) {
+		return apierr.New("InvalidParameterDependency", "The parameter KmsKeyId requires the parameter Encrypted to be set.")
+	}
+	return nil
+}
+
+// encrypts reports whether something new is to be encrypted that begins as a snapshot; nil: as none.
+func (e encryption) encrypts(c *action.Call, from *model.Snapshot) bool {
+	return e.on || from != nil && from.KMSKey != "" || ebsDefaults(c).Encrypted
+}
+
+// under returns the key that something new is to be encrypted under, nil for none. What is made of an encrypted snapshot
+// keeps its key unless another is asked for; a copy of one does not.
+func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied bool) (*model.KMSKey, error) {
+	switch {
+	case !e.encrypts(c, from):
+		return nil, nil
+	case !c.Knows(2):
+		return nil, store.ErrUpgrading
+	case e.key != "" && e.key != envelope.EBSAlias:
+		return namedKey(c, e.key)
+	case e.key == "" && from != nil && from.KMSKey != "" && !copied:
+		return keyOf(c, from.KMSKey)
+	case e.key == "" && ebsDefaults(c).KMSKey != "":
+		return keyOf(c, ebsDefaults(c).KMSKey)
+	}
+	k, err := envelope.Managed(c.Tx, a.deps.Keys, owner(c), envelope.EBSAlias)
+	return k, noSecrets(err)
+}
+
+// dataKey returns what something new is encrypted with, encrypted under its key. Where the snapshot that it begins as
+// has the same key they share it, and so their blocks.
+func (a *API) dataKey(c *action.Call, k *model.KMSKey, from *model.Snapshot) ([]byte, error) {
+	if from != nil && from.KMSKey != "" {
+		if _, err := keyOf(c, from.KMSKey); err != nil { // it has to be read
+			return nil, err
+		}
+	}
+	if k == nil {
+		return nil, nil
+	}
+	if from != nil && from.KMSKey == k.ARN() {
+		return from.Key, nil
+	}
+	made, err := envelope.NewDataKey(a.deps.Keys, k)
+	return made, noSecrets(err)
+}
+
+// SnapshotKey returns how a new snapshot of the caller's is encrypted that is made of no volume: the KMS key's ARN, and what its
+// blocks are sealed with, encrypted under that key. Both are empty if it is not.
+func SnapshotKey(c *action.Call, keys *seal.Keyring, on *bool, key *string) (arn string, data []byte, err error) {
+	a := &API{deps: Deps{Keys: keys}}
+	k, err := a.under(c, encryptionOf(on, key), nil, false)
+	if err != nil || k == nil {
+		return "", nil, err
+	}
+	data, err = a.dataKey(c, k, nil)
+	return k.ARN(), data, err
+}
+
+// namedKey returns a key of the caller's that encrypts.
+func namedKey(c *action.Call, said string) (*model.KMSKey, error) {
+	k := envelope.Find(c, c.Account, c.Region, said)
+	if k == nil {
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter KmsKeyId is invalid. You have no such KMS key in this region.", clip(said))
+	}
+	return k, usableKey(k)
+}
+
+// keyOf returns the key that a row names, if it can be used.
+func keyOf(c *action.Call, arn string) (*model.KMSKey, error) {
+	k := envelope.ByARN(c, arn)
+	if k == nil {
+		return nil, apierr.New("InvalidKMSKey.InvalidState", "The KMS key '%s' was deleted, and with it what is encrypted under it.", arn)
+	}
+	return k, usableKey(k)
+}
+
+func usableKey(k *model.KMSKey) error {
+	if err := envelope.Usable(k); err != nil {
+		return apierr.New("InvalidKMSKey.InvalidState", "The KMS key provided is in an incorrect state: %s", apierr.From(err).Message)
+	}
+	return nil
+}
+
+// opensVolume refuses a volume that no guest could read: its key cannot be used, or its restore has just begun.
+func opensVolume(c *action.Call, v *model.Volume) error {
+	if err := lifecycle.Usable(v); err != nil || v == nil || v.KMSKey == "" {
+		return err
+	}
+	_, err := keyOf(c, v.KMSKey)
+	return err
+}
+
+// noSecrets says what a caller is to know of servers that have no key to seal with.
+func noSecrets(err error) error {
+	if errors.Is(err, seal.ErrNoKey) {
+		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "This cloud cannot encrypt at the moment. Its operator's log says why.").Because(err.Error())
+	}
+	return err
+}
+
+// ownKey returns the user's key that something new is to be encrypted under; nil if it is none, or the cloud's own.
+func (e encryption) ownKey(c *action.Call, from *model.Snapshot, copied bool) *model.KMSKey {
+	if !e.encrypts(c, from) {
+		return nil
+	}
+	said := e.key
+	if said == "" && from != nil && !copied {
+		said = from.KMSKey
+	}
+	k := envelope.Find(c, c.Account, c.Region, cmp.Or(said, ebsDefaults(c).KMSKey))
+	if k == nil || k.Managed {
+		return nil
+	}
+	return k
+}
+
+// encryptedBy adds the keys that a request uses besides those of a launch. Who may not use a key gets nothing that is
+// encrypted under it.
+func (r *accessOf) encryptedBy(in wire.Input) {
+	const makes, opens = "kms:GenerateDataKeyWithoutPlaintext", "kms:CreateGrant"
+	of := func(volume string) {
+		if v := store.Volumes.Get(r, volume); v != nil && v.OwnedBy(r.Account, r.Region) && v.KMSKey != "" {
+			if k := envelope.ByARN(r, v.KMSKey); k != nil && !k.Managed {
+				r.usesKey(k, opens)
+			}
+		}
+	}
+	switch in := in.(type) {
+	case *gen.CreateVolumeRequest:
+		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, val(in.SnapshotId)), false), makes)
+	case *gen.CopySnapshotRequest:
+		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, val(in.SourceSnapshotId)), true), makes)
+	case *gen.CopyImageRequest:
+		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, nil, true), makes)
+	case *gen.AttachVolumeRequest:
+		of(val(in.VolumeId))
+	case *gen.StartInstancesRequest:
+		for _, id := range in.InstanceIds {
+			for v := range store.Volumes.By(r, "instance", id) {
+				of(v.ID)
+			}
+		}
+	}
+}
+
+// usesKey adds a key, if there is one, with what the call needs to be allowed on it.
+func (r *accessOf) usesKey(k *model.KMSKey, needs string) {
+	if k == nil {
+		return
+	}
+	keys := map[string][]string{"kms:ViaService": {"ec2." + r.Region + ".amazonaws.com"}, "kms:CallerAccount": {r.Account}}
+	if needs == "kms:CreateGrant" {
+		keys["kms:GrantIsForAWSResource"] = []string{"true"}
+	}
+	for t, v := range k.Tags {
+		keys["aws:ResourceTag/"+t] = []string{v}
+	}
+	r.out = append(r.out, wire.Resource{ARN: k.ARN(), Action: needs, Keys: keys})
+}

@@ -1,0 +1,162 @@
+package ec2
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// Each host boots each template once, beside its guests, and keeps its memory on disk. Hence these bounds.
+const (
+	maxFastLaunches  = 5 // of an account in a region
+	maxFastLaunchMiB = 16 << 10
+)
+
+// fastLaunchType is the type that launches fast when no launch template names one.
+const fastLaunchType = "t3.micro"
+
+func (a *API) registerFastLaunch(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "EnableFastLaunch", Mutates: true, Resource: "image"}, a.enableFastLaunch)
+	wire.Check(r, "EnableFastLaunch", func(in *gen.EnableFastLaunchRequest) error { return oneOf("resourceType", in.ResourceType, "snapshot") })
+	wire.Handle(r, wire.Spec{Name: "DisableFastLaunch", Mutates: true, Resource: "image"}, a.disableFastLaunch)
+	wire.Handle(r, wire.Spec{Name: "DescribeFastLaunchImages", Resource: "image"}, a.describeFastLaunches)
+}
+
+// fastLaunchOf returns the caller's fast launch of an image, or nil.
+func fastLaunchOf(c *action.Call, image string) *model.FastLaunch {
+	if f := store.FastLaunches.First(c, "image", store.Key(c.Account, image)); f != nil && f.Region == c.Region {
+		return f
+	}
+	return nil
+}
+
+// template names the saved guest that a launch's guests continue from; empty if they boot.
+func (l *launch) template(c *action.Call) string {
+	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
+	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
+		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
+		!l.cpu.IsDefault() {
+		return ""
+	}
+	return f.ID
+}
+
+func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) (*gen.EnableFastLaunchResult, error) {
+	image, err := getImage(c, val(in.ImageId))
+	if err != nil {
+		return nil, err
+	}
+	f, err := a.newFastLaunch(c, image, in.LaunchTemplate)
+	if err != nil {
+		return nil, err
+	}
+	f.MaxParallel, f.TargetCount = orDefault(in.MaxParallelLaunches, 6), 5 // EC2's defaults
+	if s := in.SnapshotConfiguration; s != nil {
+		f.TargetCount = orDefault(s.TargetResourceCount, f.TargetCount)
+	}
+	switch old := fastLaunchOf(c, image.ID); {
+	case old == nil && len(slices.Collect(ownedRows(store.FastLaunches)(c))) >= maxFastLaunches:
+		return nil, apierr.New("ResourceLimitExceeded", "Fast launch is enabled for %d images, which is the limit. Disable it for one of them.", maxFastLaunches)
+	case old == nil:
+	case old.State != model.FastLaunchFailed && old.Type == f.Type && old.RootGiB == f.RootGiB: // the hosts keep what they have
+		f.ID, f.State, f.Changed = old.ID, old.State, old.Changed
+	default:
+		if err := store.FastLaunches.Delete(c.Tx, old.ID); err != nil {
+			return nil, err
+		}
+	}
+	return (*gen.EnableFastLaunchResult)(toFastLaunch(f)), store.FastLaunches.Put(c.Tx, f)
+}
+
+// newFastLaunch works out the guest that is saved: a launch template says its type and the size of its root.
+func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLaunchLaunchTemplateSpecificationRequest) (*model.FastLaunch, error) {
+	run := &gen.RunInstancesRequest{ImageId: &image.ID, MinCount: new(int64(1)), MaxCount: new(int64(1))}
+	if from != nil {
+		run.LaunchTemplate = &gen.LaunchTemplateSpecification{LaunchTemplateId: from.LaunchTemplateId, LaunchTemplateName: from.LaunchTemplateName, Version: from.Version}
+	}
+	run, err := a.withTemplate(c, run)
+	if err != nil {
+		return nil, err
+	}
+	t, err := a.instanceType(new(orDefault(run.InstanceType, fastLaunchType)))
+	if err != nil {
+		return nil, err
+	}
+	firmware, err := firmwareOf(image, t)
+	if err != nil {
+		return nil, err
+	}
+	volumes, err := launchVolumes(c, run.BlockDeviceMappings, image)
+	switch {
+	case err != nil:
+		return nil, err
+	case image.TPM != "" || volumes[0].encrypts(c):
+		return nil, apierr.New("UnsupportedOperation", "Guests with a TPM or an encrypted root volume cannot be launched fast: they would share their keys.")
+	case t.Arch != image.Arch || t.MemoryMiB > maxFastLaunchMiB || t.Store.Disks > 0:
+		return nil, apierr.New("UnsupportedOperation", "Instances of type %s cannot be launched fast. Name a launch template with an %s type of at most %d GiB of memory and no instance store.", t.Name, image.Arch, maxFastLaunchMiB>>10)
+	}
+	f := &model.FastLaunch{
+		ID: ids.New(ids.Template), Owned: owner(c), Image: image.ID, Firmware: firmware, RootGiB: volumes[0].shape.SizeGiB,
+		Type: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Interfaces: t.Interfaces, Threads: t.ThreadsPer,
+		State: model.FastLaunchEnabling, Reason: "Client.UserInitiated", Changed: c.Now(),
+	}
+	if from != nil {
+		f.LaunchTemplate, f.LaunchTemplateVersion = *run.LaunchTemplate.LaunchTemplateId, *run.LaunchTemplate.Version
+	}
+	return f, nil
+}
+
+func (a *API) disableFastLaunch(c *action.Call, in *gen.DisableFastLaunchRequest) (*gen.DisableFastLaunchResult, error) {
+	f := fastLaunchOf(c, val(in.ImageId)) // first: the image may not be shared any more
+	if f == nil {
+		if _, err := getImage(c, val(in.ImageId)); err != nil {
+			return nil, err
+		}
+		return nil, apierr.New("IncorrectState", "Fast launch is not enabled for the image '%s'.", *in.ImageId)
+	}
+	out := toFastLaunch(f)
+	out.State, out.StateTransitionTime = new("disabling"), new(c.Now())
+	return (*gen.DisableFastLaunchResult)(out), store.FastLaunches.Delete(c.Tx, f.ID)
+}
+
+var fastLaunches = listing[*model.FastLaunch]{
+	action: "DescribeFastLaunchImages", kind: imageKind, id: func(f *model.FastLaunch) string { return f.ID },
+	limits: wire.PageLimits{Min: 1, Max: 200}, rows: ownedRows(store.FastLaunches),
+	filters: wire.FilterTable[*model.FastLaunch]{Fields: map[string]func(*model.FastLaunch) []string{
+		"owner-id":      func(f *model.FastLaunch) []string { return stringValue(f.Account) },
+		"resource-type": always[*model.FastLaunch]("snapshot"),
+		"state":         func(f *model.FastLaunch) []string { return stringValue(f.State) },
+	}},
+}
+
+func (a *API) describeFastLaunches(c *action.Call, in *gen.DescribeFastLaunchImagesRequest) (*gen.DescribeFastLaunchImagesResult, error) {
+	for _, id := range in.ImageIds {
+		if _, err := getImage(c, id); err != nil && fastLaunchOf(c, id) == nil {
+			return nil, err
+		}
+	}
+	rows, next, err := fastLaunches.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	rows = slices.DeleteFunc(rows, func(f *model.FastLaunch) bool { return len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, f.Image) })
+	return &gen.DescribeFastLaunchImagesResult{FastLaunchImages: described(rows, toFastLaunch), NextToken: next}, nil
+}
+
+func toFastLaunch(f *model.FastLaunch) *gen.DescribeFastLaunchImagesSuccessItem {
+	out := &gen.DescribeFastLaunchImagesSuccessItem{
+		ImageId: &f.Image, OwnerId: &f.Account, ResourceType: new("snapshot"), MaxParallelLaunches: &f.MaxParallel,
+		SnapshotConfiguration: &gen.FastLaunchSnapshotConfigurationResponse{TargetResourceCount: &f.TargetCount},
+		State:                 &f.State, StateTransitionReason: &f.Reason, StateTransitionTime: &f.Changed,
+	}
+	if f.LaunchTemplate != "" {
+		out.LaunchTemplate = &gen.FastLaunchLaunchTemplateSpecificationResponse{LaunchTemplateId: &f.LaunchTemplate, Version: &f.LaunchTemplateVersion}
+	}
+	return out
+}

@@ -1,0 +1,229 @@
+package ec2
+
+import (
+	"cmp"
+	"encoding/json"
+	"iter"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// An account may have maxFleets, each with maxOverrides and maxFleetSize instances.
+const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
+
+// fleetTags name the fleet of an instance, by whether that is a Spot fleet.
+var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
+
+var fleets = resource[model.Fleet, *model.Fleet]{
+	name: "fleet", kind: fleetKind, table: store.Fleets,
+	id: func(f *model.Fleet) string { return f.ID }, tags: func(f *model.Fleet) *model.Tags { return &f.Tags },
+}
+
+func (a *API) registerFleets(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "CreateFleet", Mutates: true, Resource: "fleet", Partial: "no instance requirements, total prices or rebalancing"}, a.createFleet)
+	wire.Handle(r, wire.Spec{Name: "ModifyFleet", Mutates: true, Resource: "fleet"}, a.modifyFleet)
+	wire.Handle(r, wire.Spec{Name: "DeleteFleets", Mutates: true, Resource: "fleet"}, deleteFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeFleets", Resource: "fleet"}, describeFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeFleetInstances", Resource: "fleet"}, describeFleetInstances)
+}
+
+func requestOf(f *model.Fleet) *gen.CreateFleetRequest {
+	return unpacked[gen.CreateFleetRequest](f.Request)
+}
+
+// setFleet checks a fleet's request, fills in its defaults, and keeps it.
+func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) (err error) {
+	spot, onDemand, size, options := val(in.SpotOptions), val(in.OnDemandOptions), val(in.TargetCapacitySpecification), optionsOf(f, in)
+	switch {
+	case len(options) == 0 || len(options) > maxOverrides:
+		return apierr.New("InvalidParameterValue", "A fleet has 1 to %d launch templates and overrides.", maxOverrides)
+	case min(val(size.OnDemandTargetCapacity), val(size.SpotTargetCapacity)) < 0, val(size.OnDemandTargetCapacity)+val(size.SpotTargetCapacity) > val(size.TotalTargetCapacity):
+		return apierr.New("InvalidTargetCapacitySpecification", "The capacities must not be negative, nor together more than the total.")
+	case spot.MaintenanceStrategies != nil, cmp.Or(spot.MaxTotalPrice, onDemand.MaxTotalPrice) != nil, cmp.Or(spot.MinTargetCapacity, onDemand.MinTargetCapacity) != nil,
+		val(spot.SingleInstanceType), val(spot.SingleAvailabilityZone), val(onDemand.SingleInstanceType), val(onDemand.SingleAvailabilityZone), onDemand.CapacityReservationOptions != nil,
+		orDefault(spot.InstanceInterruptionBehavior, "terminate") != "terminate", orDefault(size.TargetCapacityUnitType, "units") != "units":
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: of a fleet's Spot and On-Demand options there are the allocation strategies, and capacity is in units.")
+	}
+	for _, o := range options {
+		switch {
+		case o.InstanceRequirements != nil:
+			return apierr.New("Unsupported", "The requested configuration is currently not supported: instance requirements. Name the types that GetInstanceTypesFromInstanceRequirements finds.")
+		case !(o.weight() > 0) || float64(val(size.TotalTargetCapacity))/o.weight() > maxFleetSize:
+			return apierr.New("InvalidParameterValue", "Weights must be positive, and a fleet may take at most %d instances.", maxFleetSize)
+		}
+		if _, err := a.fleetLaunch(c, o, val(o.MaxPrice) != ""); err != nil {
+			return err
+		}
+	}
+	spot.AllocationStrategy, onDemand.AllocationStrategy = cmp.Or(spot.AllocationStrategy, new("lowestPrice")), cmp.Or(onDemand.AllocationStrategy, new("lowestPrice"))
+	spot.InstanceInterruptionBehavior, spot.InstancePoolsToUseCount = new("terminate"), cmp.Or(spot.InstancePoolsToUseCount, new(int64(1)))
+	in.SpotOptions, in.OnDemandOptions, in.Type, in.ExcessCapacityTerminationPolicy = &spot, &onDemand, cmp.Or(in.Type, new("maintain")), cmp.Or(in.ExcessCapacityTerminationPolicy, new("termination"))
+	if f.Request, err = json.Marshal(in); err != nil {
+		return apierr.New("InvalidParameterValue", "Weights and priorities must be finite.")
+	}
+	return cmp.Or(oneOf("type", in.Type, "maintain", "request", "instant"), oneOf("defaultTargetCapacityType", size.DefaultTargetCapacityType, "spot", "on-demand"),
+		oneOf("excessCapacityTerminationPolicy", in.ExcessCapacityTerminationPolicy, "termination", "no-termination"),
+		oneOf("allocationStrategy", onDemand.AllocationStrategy, "lowestPrice", "lowest-price", "prioritized"),
+		oneOf("allocationStrategy", spot.AllocationStrategy, "lowestPrice", "lowest-price", "diversified", "capacity-optimized", "capacity-optimized-prioritized", "price-capacity-optimized"))
+}
+
+func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen.CreateFleetResult, error) {
+	in := new(*request)
+	tags, err := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface")
+	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: owner(c), Created: c.Now(), Tags: tags["fleet"]}
+	if err := cmp.Or(err, a.setFleet(c, f, in)); err != nil {
+		return nil, err
+	}
+	if store.Fleets.Count(c, "account", c.Account) >= maxFleets {
+		return nil, apierr.New("ResourceCountExceeded", "An account may have %d fleets, counting those that ended in the last four hours.", maxFleets)
+	}
+	out := &gen.CreateFleetResult{FleetId: &f.ID}
+	if c.Made = f.ID; *in.Type == "instant" {
+		if out.Errors, err = a.fillFleet(c, f, in); err != nil {
+			return nil, err
+		}
+		out.Instances = fleetInstances(f, in)
+	}
+	return out, store.Fleets.Put(c.Tx, f)
+}
+
+// fleetInstances returns those of an instant fleet, by what they were launched from.
+func fleetInstances(f *model.Fleet, in *gen.CreateFleetRequest) []*gen.CreateFleetInstance {
+	out, options, sorts := []*gen.CreateFleetInstance{}, fleetOptions(in.LaunchTemplateConfigs), map[model.FleetMember]*gen.CreateFleetInstance{}
+	for _, m := range f.Members {
+		sort := model.FleetMember{Option: m.Option, Spot: m.Spot}
+		if sorts[sort] == nil {
+			sorts[sort] = &gen.CreateFleetInstance{LaunchTemplateAndOverrides: options[m.Option].shown(), Lifecycle: new(markets[m.Spot]), InstanceType: &m.Type}
+			out = append(out, sorts[sort])
+		}
+		sorts[sort].InstanceIds = append(sorts[sort].InstanceIds, m.Instance)
+	}
+	return out
+}
+
+// getFleet returns a copy of one of the caller's.
+func getFleet(c *action.Call, id string) (*model.Fleet, error) {
+	if f, ok := ownedByID(store.Fleets)(c, id); ok {
+		return new(*f), nil
+	}
+	return nil, cmp.Or(fleetKind.check(id), fleetKind.missing(id))
+}
+
+func (a *API) modifyFleet(c *action.Call, in *gen.ModifyFleetRequest) (*gen.ModifyFleetResult, error) {
+	f, err := getFleet(c, *in.FleetId)
+	if err != nil {
+		return nil, err
+	}
+	next := requestOf(f)
+	if *next.Type != "maintain" || !f.Deleted.IsZero() {
+		return nil, apierr.New("FleetNotInModifiableState", "Only an active fleet of the type maintain can be modified.")
+	}
+	overlay(next, &gen.CreateFleetRequest{ExcessCapacityTerminationPolicy: in.ExcessCapacityTerminationPolicy, LaunchTemplateConfigs: in.LaunchTemplateConfigs, Context: in.Context})
+	overlay(next.TargetCapacitySpecification, new(val(in.TargetCapacitySpecification)))
+	if err := a.setFleet(c, f, next); err != nil {
+		return nil, err
+	}
+	return &gen.ModifyFleetResult{Return: new(true)}, store.Fleets.Put(c.Tx, f)
+}
+
+func deleteFleets(c *action.Call, in *gen.DeleteFleetsRequest) (*gen.DeleteFleetsResult, error) {
+	if len(in.FleetIds) > 100 {
+		return nil, apierr.New("InvalidParameterValue", "At most 100 fleets can be deleted at once.")
+	}
+	out := &gen.DeleteFleetsResult{SuccessfulFleetDeletions: []*gen.DeleteFleetSuccessItem{}, UnsuccessfulFleetDeletions: []*gen.DeleteFleetErrorItem{}}
+	for _, id := range in.FleetIds {
+		f, err := getFleet(c, id)
+		if err != nil {
+			code := map[bool]string{true: "fleetIdDoesNotExist", false: "fleetIdMalformed"}[ids.Valid(ids.Fleet, id)]
+			out.UnsuccessfulFleetDeletions = append(out.UnsuccessfulFleetDeletions, &gen.DeleteFleetErrorItem{FleetId: new(clip(id)), Error: &gen.DeleteFleetError{Code: &code, Message: new("There is no such fleet.")}})
+			continue
+		}
+		was := fleetState(c, f)
+		f.Deleted, f.Ends = c.Now(), f.Ends || *in.TerminateInstances
+		if err := store.Fleets.Put(c.Tx, f); err != nil {
+			return nil, err
+		}
+		out.SuccessfulFleetDeletions = append(out.SuccessfulFleetDeletions, &gen.DeleteFleetSuccessItem{FleetId: &id, PreviousFleetState: &was, CurrentFleetState: new(fleetState(c, f))})
+	}
+	return out, nil
+}
+
+func fleetState(r store.Reader, f *model.Fleet) string {
+	switch {
+	case f.Deleted.IsZero():
+		return "active"
+	case len(living(r, f)) == 0:
+		return "deleted"
+	case f.Ends:
+		return "deleted_terminating"
+	}
+	return "deleted_running"
+}
+
+func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
+	out, in, members := unpacked[gen.FleetData](f.Request), requestOf(f), living(r, f)
+	out.FleetId, out.CreateTime, out.FleetState, out.Tags = &f.ID, &f.Created, new(fleetState(r, f)), tagsOrEmpty(f.Tags)
+	out.FulfilledOnDemandCapacity, out.FulfilledCapacity = new(units(members, false)), new(units(members, false)+units(members, true))
+	switch {
+	case units(f.Members, false) >= fleetTarget(in, false) && units(f.Members, true) >= fleetTarget(in, true):
+		out.ActivityStatus = new("fulfilled")
+	case f.Failure.Code != "":
+		out.ActivityStatus, out.Errors = new("error"), []*gen.DescribeFleetError{{ErrorCode: &f.Failure.Code, ErrorMessage: &f.Failure.Message}}
+	default:
+		out.ActivityStatus = new("pending_fulfillment")
+	}
+	if *in.Type == "instant" {
+		out.Instances = *alike[[]*gen.DescribeFleetsInstances](fleetInstances(f, in))
+	}
+	return out
+}
+
+// describeFleets shows instant fleets only to who names them.
+func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.DescribeFleetsResult, error) {
+	list := fleets.listing("DescribeFleets", wire.FilterTable[*model.Fleet]{Tags: func(f *model.Fleet) map[string]string { return f.Tags }, Fields: map[string]func(*model.Fleet) []string{
+		"fleet-state":     func(f *model.Fleet) []string { return stringValue(fleetState(c, f)) },
+		"activity-status": func(f *model.Fleet) []string { return stringValue(*toFleet(c, f).ActivityStatus) },
+		"excess-capacity-termination-policy": func(f *model.Fleet) []string {
+			return boolStr(*requestOf(f).ExcessCapacityTerminationPolicy == "termination")
+		},
+		"replace-unhealthy-instances": func(f *model.Fleet) []string { return boolStr(val(requestOf(f).ReplaceUnhealthyInstances)) },
+		"type":                        func(f *model.Fleet) []string { return stringValue(*requestOf(f).Type) },
+	}}, wire.PageLimits{Min: 1, Max: 1000})
+	list.from, list.rows = nil, func(c *action.Call) iter.Seq[*model.Fleet] {
+		return slices.Values(slices.DeleteFunc(slices.Collect(ownedRows(store.Fleets)(c)), func(f *model.Fleet) bool { return *requestOf(f).Type == "instant" }))
+	}
+	rows, next, err := list.page(c, selection{in.FleetIds, in.Filters, in.MaxResults, in.NextToken})
+	return &gen.DescribeFleetsResult{Fleets: described(rows, func(f *model.Fleet) *gen.FleetData { return toFleet(c, f) }), NextToken: next}, err
+}
+
+func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesRequest) (*gen.DescribeFleetInstancesResult, error) {
+	f, err := getFleet(c, *in.FleetId)
+	if err != nil {
+		return nil, err
+	}
+	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, selection{nil, in.Filters, in.MaxResults, in.NextToken})
+	return &gen.DescribeFleetInstancesResult{FleetId: &f.ID, NextToken: next, ActiveInstances: rows}, err
+}
+
+func activeInstances(c *action.Call, name string, f *model.Fleet, which selection) ([]*gen.ActiveInstance, *string, error) {
+	type member = model.FleetMember
+	members := slices.SortedFunc(slices.Values(living(c, f)), func(a, b member) int { return cmp.Compare(a.Instance, b.Instance) })
+	rows, next, err := (&listing[member]{
+		action: name, rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, id: func(m member) string { return m.Instance }, limits: wire.PageLimits{Min: 1, Max: 1000},
+		filters: wire.FilterTable[member]{Fields: map[string]func(member) []string{"instance-type": func(m member) []string { return stringValue(m.Type) }}},
+	}).page(c, which)
+	return described(rows, func(m member) *gen.ActiveInstance {
+		out := &gen.ActiveInstance{InstanceId: &m.Instance, InstanceType: &m.Type}
+		if m.Spot {
+			out.SpotInstanceRequestId = &store.Instances.Get(c, m.Instance).Spot.Request
+		}
+		return out
+	}), next, err
+}

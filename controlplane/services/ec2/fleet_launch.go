@@ -1,0 +1,246 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+var markets = map[bool]string{true: "spot", false: "on-demand"}
+
+// fleetOption is one sort of instance that a fleet may launch.
+type fleetOption struct {
+	template gen.FleetLaunchTemplateSpecificationRequest
+	inline   *gen.RunInstancesRequest // instead of a template, in a Spot fleet
+	gen.FleetLaunchTemplateOverridesRequest
+}
+
+func (o fleetOption) weight() float64 { return orDefault(o.WeightedCapacity, 1) }
+
+func (o fleetOption) shown() *gen.LaunchTemplateAndOverridesResponse {
+	return &gen.LaunchTemplateAndOverridesResponse{LaunchTemplateSpecification: alike[gen.FleetLaunchTemplateSpecification](o.template), Overrides: alike[gen.FleetLaunchTemplateOverrides](o)}
+}
+
+func fleetOptions(configs []*gen.FleetLaunchTemplateConfigRequest) (out []fleetOption) {
+	for _, c := range configs {
+		if len(c.Overrides) == 0 {
+			out = append(out, fleetOption{template: val(c.LaunchTemplateSpecification)})
+		}
+		for _, o := range c.Overrides {
+			out = append(out, fleetOption{val(c.LaunchTemplateSpecification), nil, val(o)})
+		}
+	}
+	return out
+}
+
+// optionsOf returns a fleet's. Its members name them by their numbers.
+func optionsOf(f *model.Fleet, in *gen.CreateFleetRequest) []fleetOption {
+	if isSpotFleet(f.ID) {
+		return spotFleetOptions(unpacked[gen.SpotFleetRequestConfigData](f.Config))
+	}
+	return fleetOptions(in.LaunchTemplateConfigs)
+}
+
+// fleetLaunch resolves the launch of one instance. The fleet chooses the market, whatever the template says.
+func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, error) {
+	in := &gen.RunInstancesRequest{LaunchTemplate: alike[gen.LaunchTemplateSpecification](o.template), InstanceType: o.InstanceType, ImageId: o.ImageId, Placement: o.Placement}
+	if o.inline != nil {
+		in = alike[gen.RunInstancesRequest](o.inline) // a copy, which is changed below
+	}
+	in.MinCount, in.MaxCount = new(int64(1)), new(int64(1))
+	in, err := a.withTemplate(c, in)
+	if err != nil {
+		return nil, err
+	}
+	if in.Placement = new(val(in.Placement)); cmp.Or(o.AvailabilityZone, o.SubnetId) != nil {
+		in.Placement.AvailabilityZone = o.AvailabilityZone
+	}
+	in.SubnetId = o.SubnetId
+	for _, n := range in.NetworkInterfaces {
+		n.SubnetId, in.SubnetId = cmp.Or(o.SubnetId, n.SubnetId), nil
+	}
+	if spot {
+		in.InstanceMarketOptions = &gen.InstanceMarketOptionsRequest{SpotOptions: &gen.SpotMarketOptions{MaxPrice: o.MaxPrice}}
+	}
+	l, err := a.resolveLater(c, in)
+	if err == nil && !spot {
+		l.spot = nil
+	}
+	return l, err
+}
+
+// fleetAccess adds what a fleet's launches will be about.
+func (a *API) fleetAccess(r *accessOf, options []fleetOption) {
+	for _, o := range options[:min(len(options), maxOverrides)] {
+		if l, err := a.fleetLaunch(r.Call, o, false); err == nil { // else the action says so
+			a.laterAccess(r, "ec2:RunInstances", l.in)
+		}
+	}
+	for _, kind := range []string{"instance", "volume", "network-interface"} {
+		if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return val(s.ResourceType) == kind }) {
+			r.makes(kind, nil)
+		}
+	}
+}
+
+// fleetTarget returns the capacity that a fleet wants of a market.
+func fleetTarget(in *gen.CreateFleetRequest, spot bool) float64 {
+	s := in.TargetCapacitySpecification
+	named := map[bool]int64{true: val(s.SpotTargetCapacity), false: val(s.OnDemandTargetCapacity)}
+	if orDefault(s.DefaultTargetCapacityType, "spot") == markets[spot] {
+		return float64(*s.TotalTargetCapacity - named[!spot])
+	}
+	return float64(named[spot])
+}
+
+func units(of []model.FleetMember, spot bool) (n float64) {
+	for _, m := range of {
+		if m.Spot == spot {
+			n += m.Weight
+		}
+	}
+	return n
+}
+
+// living returns a fleet's instances that nobody has terminated.
+func living(r store.Reader, f *model.Fleet) []model.FleetMember {
+	return slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool {
+		i := store.Instances.Get(r, m.Instance)
+		return i == nil || i.Effective() == model.WantTerminated
+	})
+}
+
+// fillFleet launches what a fleet lacks, each time by its best option that has not been refused. It returns the refusals.
+func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) ([]*gen.CreateFleetError, error) {
+	refusals, options := []*gen.CreateFleetError{}, optionsOf(f, in)
+	tags, _ := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
+	f.Failure = model.Reason{}
+	for _, spot := range []bool{false, true} {
+		if units(f.Members, spot) >= fleetTarget(in, spot) {
+			continue
+		}
+		strategy := *map[bool]*string{true: in.SpotOptions.AllocationStrategy, false: in.OnDemandOptions.AllocationStrategy}[spot]
+		costs := map[int]float64{}
+		for n := range options {
+			costs[n] = a.fleetCost(c, f, options[n], n, strategy, spot)
+		}
+		for len(costs) > 0 && units(f.Members, spot) < fleetTarget(in, spot) {
+			n := slices.MinFunc(slices.Collect(maps.Keys(costs)), func(x, y int) int { return cmp.Or(cmp.Compare(costs[x], costs[y]), x-y) })
+			var place scheduler.Placement
+			l, err := a.fleetLaunch(c, options[n], spot)
+			if err == nil {
+				place, err = a.placeLaunch(c, l)
+			}
+			if e, ok := errors.AsType[*apierr.Error](err); ok {
+				delete(costs, n)
+				f.Failure = model.Reason{Code: e.Code, Message: e.Message}
+				refusals = append(refusals, &gen.CreateFleetError{LaunchTemplateAndOverrides: options[n].shown(), Lifecycle: new(markets[spot]), ErrorCode: &e.Code, ErrorMessage: &e.Message})
+				continue
+			} else if err != nil {
+				return nil, err
+			}
+			for kind := range tags {
+				l.tags[kind] = l.tags[kind].Clone()
+				maps.Copy(l.tags[kind], tags[kind])
+			}
+			l.tags["instance"][fleetTags[isSpotFleet(f.ID)]] = f.ID
+			if _, err := a.launchAt(new(*c), l, place); err != nil { // what the call has made is the fleet
+				return nil, err
+			}
+			f.Members = append(slices.Clip(f.Members), model.FleetMember{Instance: l.ids[0], Type: l.instanceType.Name, Option: n, Weight: options[n].weight(), Spot: spot})
+			if strategy == "diversified" {
+				costs[n] += options[n].weight()
+			}
+		}
+	}
+	return refusals, nil
+}
+
+// fleetCost says how much a strategy dislikes an option. A zone's price follows its use, so the cheapest also has most room.
+func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, number int, strategy string, spot bool) float64 {
+	switch l, err := a.fleetLaunch(c, o, spot); {
+	case strings.HasSuffix(strategy, "prioritized"), err != nil:
+		return orDefault(o.Priority, math.MaxFloat64)
+	case strategy == "diversified":
+		return units(slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool { return m.Option != number }), spot)
+	case !spot:
+		return priceAt(1, l.instanceType.size()) / o.weight()
+	case strategy == "capacity-optimized":
+		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / priceAt(1, l.instanceType.size())
+	default:
+		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / o.weight()
+	}
+}
+
+// reconcileFleet keeps a fleet at its capacity while it is valid, and returns when to look again.
+func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duration, err error) {
+	was, in := *f, requestOf(f)
+	if f.Deleted.IsZero() && in.ValidUntil != nil && !c.Now().Before(*in.ValidUntil) {
+		f.Deleted, f.Ends = c.Now(), val(in.TerminateInstancesWithExpiration)
+	}
+	switch over := !f.Deleted.IsZero() || *in.Type == "instant"; {
+	case over && len(living(c, f)) == 0 && c.Now().Sub(cmp.Or(f.Deleted, f.Created)) > endedShown:
+		return 0, fleetTable(f.ID).Delete(c.Tx, f.ID)
+	case over:
+		for _, m := range living(c, f) {
+			if f.Ends {
+				err = errors.Join(err, lifecycle.Terminate(c.Tx, store.Instances.Get(c, m.Instance), false))
+			}
+		}
+	case c.Now().Before(val(in.ValidFrom)):
+		return in.ValidFrom.Sub(c.Now()), nil
+	default:
+		if again = marketEvery; *in.Type == "maintain" {
+			err = trimFleet(c, f, in)
+		}
+		if err == nil {
+			_, err = a.fillFleet(c, f, in)
+		}
+	}
+	if err != nil || slices.Equal(f.Members, was.Members) && f.Failure.Code == was.Failure.Code && f.Deleted.Equal(was.Deleted) {
+		return again, err
+	}
+	return again, fleetTable(f.ID).Put(c.Tx, f)
+}
+
+// trimFleet drops instances that have ended, and ends those that are too many or unhealthy. One that did not last a
+// minute counts until that is over, so that a broken image is not launched without a pause.
+func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
+	alive := living(c, f)
+	have := map[bool]float64{true: units(alive, true), false: units(alive, false)}
+	f.Members = slices.Clone(f.Members)
+	for n, m := range slices.Backward(f.Members) {
+		switch i := store.Instances.Get(c, m.Instance); {
+		case i == nil || i.Effective() == model.WantTerminated:
+			if c.Now().Sub(val(i).Created) < time.Minute && i.Desired != model.WantTerminated {
+				continue
+			}
+		case *in.ExcessCapacityTerminationPolicy == "termination" && have[m.Spot]-m.Weight >= fleetTarget(in, m.Spot), val(in.ReplaceUnhealthyInstances) && longImpaired(c, i):
+			have[m.Spot] -= m.Weight
+			if err := lifecycle.Terminate(c.Tx, i, false); err != nil {
+				return err
+			}
+		default:
+			continue
+		}
+		f.Members = slices.Delete(f.Members, n, n+1)
+	}
+	return nil
+}
+
+func longImpaired(c *action.Call, i *model.Instance) bool {
+	since := lifecycle.ImpairedSince(c, i)
+	return !since.IsZero() && c.Now().Sub(since) > 3*time.Minute
+}

@@ -1,0 +1,60 @@
+package ec2
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// maxHibernatedMiB is EC2's bound on the memory of a Linux instance that hibernates.
+const maxHibernatedMiB = 150 << 10
+
+// hibernates reports whether instances of a type can. An instance store would be empty under a guest that has it mounted.
+func (t *InstanceType) hibernates() bool {
+	return t.MemoryMiB <= maxHibernatedMiB && t.Store.Disks == 0
+}
+
+func (l *launch) hibernation() bool {
+	return l.in.HibernationOptions != nil && val(l.in.HibernationOptions.Configured)
+}
+
+// checkFeatures refuses hibernation on a type without it, and what the state cannot record before an upgrade is finished.
+func checkFeatures(c *action.Call, t *InstanceType, hibernation bool) error {
+	switch {
+	case hibernation && !t.hibernates():
+		return apierr.New("UnsupportedHibernationConfiguration", "The instance type %s does not support hibernation. Choose one with at most %d GiB of memory and no instance store.", t.Name, maxHibernatedMiB>>10)
+	case (hibernation || t.Store.Disks > 0) && !c.Knows(4):
+		return store.ErrUpgrading
+	}
+	return nil
+}
+
+// settledGuest reports whether an instance's guest runs, and is to keep its host and all of its devices.
+func settledGuest(c *action.Call, i *model.Instance) bool {
+	b := lifecycle.Boot(c, i)
+	if b == nil || b.Phase != model.PhaseRunning || lifecycle.IncomingMigration(c, i.ID) != nil || lifecycle.ReplacingRoot(c, i.ID) != nil {
+		return false
+	}
+	for v := range store.Volumes.By(c, "instance", i.ID) {
+		if v.Arriving || v.Leaving != model.LeaveNot || v.Change.Running() {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(i.Interfaces, func(id string) bool {
+		n := store.Interfaces.Get(c, id)
+		return n != nil && (n.Arriving || n.Leaving != model.LeaveNot)
+	})
+}
+
+// notHibernated refuses a change to the machine that a saved guest expects to wake up in. New devices are no such change:
+// they are plugged in then.
+func notHibernated(c *action.Call, instance string) error {
+	if i := store.Instances.Get(c, instance); i != nil && i.Hibernated() {
+		return apierr.New("IncorrectInstanceState", "The instance '%s' is hibernated. Start it first, or give up its memory by StopInstances with Force.", instance)
+	}
+	return nil
+}

@@ -1,0 +1,101 @@
+package ec2
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func checkCopyImage(in *gen.CopyImageRequest) error {
+	if err := checkImageName(val(in.Name)); err != nil {
+		return err
+	}
+	if in.DestinationOutpostArn != nil {
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: images on Outposts.")
+	}
+	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	return err
+}
+
+// copyImage makes an image like another one that the caller may launch, which may be in another region. It has
+// snapshots of its own: what becomes of the source's is nothing to it. An imported image's file is there already.
+func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImageResult, error) {
+	if err := checkCopyImage(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	if err := imageKind.check(val(in.SourceImageId)); err != nil {
+		return nil, err
+	}
+	of := store.Images.Get(c, *in.SourceImageId)
+	switch {
+	case of == nil || !of.VisibleTo(c.Account, val(in.SourceRegion)) || imageBarred(c, of):
+		return nil, noImage(*in.SourceImageId)
+	case of.State != imageAvailable:
+		return nil, apierr.New("InvalidAMIID.Unavailable", "The image ID '%s' is no longer available", of.ID)
+	}
+	if err := imageNameIsFree(c, *in.Name); err != nil {
+		return nil, err
+	}
+	next := *of
+	next.ID, next.Owned, next.Name, next.Description, next.Created = ids.New(ids.Image), owner(c), *in.Name, orDefault(in.Description, of.Description), c.Now()
+	next.OfImage, next.OfRegion, next.OfInstance = of.ID, of.Region, ""
+	next.Public, next.LaunchUsers, next.Tags = false, nil, tags["image"].Clone()
+	next.Protection, next.ProtectedUntil, next.Deprecated = "", time.Time{}, time.Time{}
+	if val(in.CopyImageTags) && of.Account == c.Account {
+		next.Tags = userTagsOf(of.Tags)
+		maps.Copy(next.Tags, tags["image"])
+	}
+	copied := func(id string) (string, error) {
+		s := store.Snapshots.Get(c, id)
+		if s == nil && val(in.Encrypted) {
+			return "", apierr.New("UnsupportedOperation", "The image '%s' is an imported file, of which there are no encrypted copies. Its instances can have encrypted root volumes: say so when you launch them.", of.ID)
+		}
+		if s == nil { // an imported image's file
+			return ids.New(ids.Snapshot), nil
+		}
+		made, err := a.copyOf(c, s, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: "Copied for DestinationAmi " + next.ID + " from SourceAmi " + of.ID + " for SourceSnapshot " + id, Tags: tags["snapshot"].Clone()})
+		if errors.Is(err, lifecycle.ErrNoRepository) {
+			return "", apierr.New("Unsupported", "There can be no copy of the image '%s': no host that is up reaches its snapshot %s.", of.ID, id)
+		} else if err != nil {
+			return "", err
+		}
+		next.State = lifecycle.ImagePending
+		return made.ID, nil
+	}
+	if next.SnapshotID, err = copied(of.SnapshotID); err != nil {
+		return nil, err
+	}
+	next.Encrypted = encryptedSnapshot(c, next.SnapshotID)
+	next.Devices = slices.Clone(of.Devices)
+	for n := range next.Devices {
+		if d := &next.Devices[n]; d.SnapshotID != "" {
+			if d.SnapshotID, err = copied(d.SnapshotID); err != nil {
+				return nil, err
+			}
+			d.Encrypted, d.KMSKey = encryptedSnapshot(c, d.SnapshotID), ""
+		}
+	}
+	c.Made = next.ID
+	return &gen.CopyImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
+}
+
+func encryptedSnapshot(r store.Reader, id string) bool {
+	s := store.Snapshots.Get(r, id)
+	return s != nil && s.KMSKey != ""
+}

@@ -1,0 +1,177 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerCreateImage(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "CreateImage", Mutates: true, Resource: "image"}, a.createImage)
+	wire.Check(r, "CreateImage", checkCreateImage)
+	wire.Awaits(r, "CreateImage", func(c *action.Call, made string) bool {
+		i := store.Images.Get(c, made)
+		if i == nil {
+			return true
+		}
+		s := store.Snapshots.Get(c, i.SnapshotID)
+		return s == nil || s.Rebooted || allBegun(c, s.ID) // one for which the guest reboots has its moment then
+	})
+}
+
+func checkCreateImage(in *gen.CreateImageRequest) error {
+	if in.InstanceId == nil {
+		return missing("instanceId")
+	}
+	if in.Name == nil {
+		return missing("name")
+	}
+	if err := checkImageName(*in.Name); err != nil {
+		return err
+	}
+	if err := checkMappings(in.BlockDeviceMappings); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	return err
+}
+
+// createImage makes an image of an instance's volumes, all as they are at one moment. The instance is rebooted for it, unless that
+// is not wanted: its file systems are whole between shutting down and starting again.
+func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.CreateImageResult, error) {
+	if err := checkCreateImage(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	i, err := require(c, instanceKind, store.Instances, *in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	state := lifecycle.State(c, i)
+	if state != model.StateRunning && state != model.StateStopped {
+		return nil, apierr.New("IncorrectState", "The instance '%s' is %s: an image needs it to be 'running' or 'stopped'.", i.ID, state.Name)
+	}
+	if err := imageNameIsFree(c, *in.Name); err != nil {
+		return nil, err
+	}
+	v := store.Volumes.Get(c, i.RootVolume)
+	if v == nil {
+		return nil, apierr.New("IncorrectState", "The instance '%s' has no root volume.", i.ID)
+	}
+	image := imageOf(c, i, v)
+	image.ID, image.Owned, image.Name, image.Description, image.Tags = ids.New(ids.Image), owner(c), *in.Name, val(in.Description), tags["image"].Clone()
+	reboot := state == model.StateRunning && !val(in.NoReboot)
+	of := imageMaker{c: c, image: image, snapshot: model.Snapshot{
+		Description: "Created by CreateImage(" + i.ID + ") for " + image.ID, Tags: tags["snapshot"], Rebooted: reboot, Moment: ids.New(ids.Snapshot),
+	}}
+	if err := of.volumes(i, v, in.BlockDeviceMappings); err != nil {
+		return nil, err
+	}
+	if reboot {
+		next := *i
+		next.RebootCount++
+		if err := store.Instances.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
+	}
+	c.Made = image.ID
+	return &gen.CreateImageResult{ImageId: &image.ID}, store.Images.Put(c.Tx, image)
+}
+
+// imageOf describes an instance's content, as far as its own image does.
+func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
+	out := &model.Image{
+		VirtualBytes: int64(v.SizeGiB) << 30, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: bootBIOS, ENASupport: true,
+		State: lifecycle.ImagePending, Created: c.Now(), OfInstance: i.ID,
+	}
+	if base := store.Images.Get(c, i.ImageID); base != nil {
+		out.BootMode, out.SecureBoot, out.TPM, out.IMDSSupport = base.BootMode, base.SecureBoot, base.TPM, base.IMDSSupport
+		out.UefiData = base.UefiData
+	}
+	return out
+}
+
+// imageMaker gives an image the snapshots of an instance's volumes.
+type imageMaker struct {
+	c        *action.Call
+	image    *model.Image
+	snapshot model.Snapshot // what all have
+}
+
+func (m *imageMaker) of(v *model.Volume) (*model.Snapshot, error) {
+	s := m.snapshot
+	s.Tags = s.Tags.Clone()
+	return beginSnapshot(m.c, v, s)
+}
+
+// volumes takes all that the mappings do not leave out, with what they say of these, and what they add.
+func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*gen.BlockDeviceMapping) error {
+	said := map[string]*gen.BlockDeviceMapping{}
+	for _, x := range mappings {
+		said[attachmentPoint(*x.DeviceName)] = x
+	}
+	if err := m.root(root, said[attachmentPoint(i.RootDevice)]); err != nil {
+		return err
+	}
+	delete(said, attachmentPoint(i.RootDevice))
+	for _, v := range lifecycle.DataVolumes(m.c, i) {
+		x := said[attachmentPoint(v.Device)]
+		delete(said, attachmentPoint(v.Device))
+		if x != nil && x.NoDevice != nil {
+			continue
+		}
+		s, err := m.of(v)
+		if err != nil {
+			return err
+		}
+		spec := volumeSpec{device: v.Device, shape: v.Shape(), delete: v.DeleteOnTermination, from: content{snapshot: s.ID, sizeGiB: v.SizeGiB}}
+		if x != nil && x.Ebs != nil {
+			if x.Ebs.SnapshotId != nil {
+				return apierr.New("InvalidBlockDeviceMapping", "The device '%s' has a volume, of which a snapshot is made: it cannot have another.", v.Device)
+			}
+			if err := spec.mapped(m.c, x.Ebs); err != nil {
+				return err
+			}
+		}
+		m.image.Devices = append(m.image.Devices, model.ImageDevice{Device: v.Device, Shape: spec.shape, SnapshotID: s.ID, DeleteOnTermination: spec.delete, Encrypted: s.KMSKey != ""})
+	}
+	var more []*gen.BlockDeviceMapping
+	for _, x := range mappings {
+		if said[attachmentPoint(*x.DeviceName)] != nil {
+			more = append(more, x)
+		}
+	}
+	added, err := imageDevices(m.c, more, i.RootDevice)
+	m.image.Devices = append(m.image.Devices, added...)
+	return err
+}
+
+// root makes the snapshot of the root volume. Images say nothing of that but its size.
+func (m *imageMaker) root(v *model.Volume, x *gen.BlockDeviceMapping) error {
+	if x != nil && x.NoDevice != nil {
+		return apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be left out.", clip(*x.DeviceName))
+	}
+	if x != nil && x.Ebs != nil {
+		switch e := x.Ebs; {
+		case e.VolumeSize != nil && *e.VolumeSize < int64(v.SizeGiB):
+			return apierr.New("InvalidBlockDeviceMapping", "Volume of size %dGB is smaller than the root volume, expect size >= %dGB", *e.VolumeSize, v.SizeGiB)
+		case e.DeleteOnTermination != nil && !*e.DeleteOnTermination, e.SnapshotId != nil, orDefault(e.VolumeType, defaultVolumeType) != defaultVolumeType, e.Iops != nil, e.Throughput != nil:
+			return apierr.New("Unsupported", "The requested configuration is currently not supported: an image that says more of its root volume than the size. Say it when you launch instances.")
+		case e.VolumeSize != nil:
+			m.image.VirtualBytes = *e.VolumeSize << 30
+		}
+	}
+	s, err := m.of(v)
+	if err == nil {
+		m.image.SnapshotID, m.image.Encrypted = s.ID, s.KMSKey != ""
+	}
+	return err
+}

@@ -1,0 +1,97 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func checkExportImage(in *gen.ExportImageRequest) error {
+	switch {
+	case in.ImageId == nil:
+		return missing("ImageId")
+	case in.DiskImageFormat == nil:
+		return missing("DiskImageFormat")
+	case in.S3ExportLocation == nil || val(in.S3ExportLocation.S3Bucket) == "":
+		return missing("S3ExportLocation.S3Bucket")
+	case len(val(in.S3ExportLocation.S3Prefix)) > 900: // a key has 1,024 bytes
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter S3Prefix is invalid. It is too long.", clip(*in.S3ExportLocation.S3Prefix))
+	}
+	if err := cmp.Or(oneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "export-image-task")
+	return err
+}
+
+// exportImage has a host write an image into a bucket.
+func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.ExportImageResult, error) {
+	if err := checkExportImage(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "export-image-task")
+	if err != nil {
+		return nil, err
+	}
+	i, err := ownImage(c, in.ImageId)
+	if err != nil {
+		return nil, err
+	}
+	s := store.Snapshots.Get(c, i.SnapshotID)
+	switch {
+	case len(i.Devices) > 0:
+		return nil, apierr.New("UnsupportedOperation", "The image '%s' has %d volumes. Only images with one can be exported.", i.ID, len(i.Devices)+1)
+	case s != nil && s.KMSKey != "":
+		return nil, apierr.New("UnsupportedOperation", "The image '%s' is encrypted. Only images that are not can be exported.", i.ID)
+	case i.Digest == "" && s == nil:
+		return nil, apierr.New("IncorrectState", "The image '%s' has no snapshot any more.", i.ID)
+	}
+	if err := a.moreImageTasks(c); err != nil {
+		return nil, err
+	}
+	t := &model.ImageTask{
+		ID: ids.New(ids.ExportImage), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["export-image-task"].Clone(),
+		Image: i.ID, Digest: i.Digest, Format: strings.ToUpper(*in.DiskImageFormat), Bucket: *in.S3ExportLocation.S3Bucket, Prefix: val(in.S3ExportLocation.S3Prefix), Role: orDefault(in.RoleName, "vmimport"),
+	}
+	if t.Digest == "" {
+		t.SnapshotID = i.SnapshotID
+	}
+	if t.Place, err = a.bucket(c, t.Bucket); err != nil {
+		return nil, err
+	}
+	t.Object = t.Prefix + t.ID + "." + strings.ToLower(t.Format)
+	if err := lifecycle.BeginExport(c.Tx, t); errors.Is(err, lifecycle.ErrNoRepository) {
+		return nil, apierr.New("Unsupported", "There can be no export: %v.", err)
+	} else if err != nil {
+		return nil, err
+	}
+	x := toExportImageTask(c, t)
+	return &gen.ExportImageResult{
+		ExportImageTaskId: x.ExportImageTaskId, Description: x.Description, DiskImageFormat: &t.Format, ImageId: x.ImageId, RoleName: &t.Role, Progress: x.Progress,
+		S3ExportLocation: x.S3ExportLocation, Status: x.Status, StatusMessage: x.StatusMessage, Tags: x.Tags,
+	}, nil
+}
+
+func (a *API) describeExportImageTasks(c *action.Call, in *gen.DescribeExportImageTasksRequest) (*gen.DescribeExportImageTasksResult, error) {
+	rows, next, err := exportImageTasks.page(c, selection{in.ExportImageTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeExportImageTasksResult{ExportImageTasks: described(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, nil
+}
+
+func toExportImageTask(r store.Reader, t *model.ImageTask) *gen.ExportImageTask {
+	progress, message := taskProgress(r, t)
+	return &gen.ExportImageTask{
+		ExportImageTaskId: &t.ID, Description: &t.Description, ImageId: &t.Image, Progress: progress, Status: new(taskStatus(t)), StatusMessage: message,
+		S3ExportLocation: &gen.ExportTaskS3Location{S3Bucket: &t.Bucket, S3Prefix: &t.Prefix}, Tags: toTags(t.Tags),
+	}
+}

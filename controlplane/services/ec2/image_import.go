@@ -1,0 +1,325 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// importFormats are those that a request may name, and what the disk must then be. An OVA is an archive with any disk.
+var importFormats = map[string]string{"": "", "OVA": "", "RAW": "raw", "VMDK": "vmdk", "VHD": "vhd", "VHDX": "vhdx", "QCOW2": "qcow2", "VDI": "vdi"}
+
+const (
+	maxURL       = 4096
+	maxContainer = 26 // disks of one image
+)
+
+// checkDisk refuses what a request cannot say of where a disk's file is.
+func checkDisk(format, address *string, in *gen.UserBucket) error {
+	if _, ok := importFormats[strings.ToUpper(val(format))]; !ok {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2 or VDI.", clip(*format))
+	}
+	switch {
+	case address != nil && in != nil:
+		return apierr.New("InvalidParameterCombination", "The parameters Url and UserBucket cannot be used together.")
+	case in != nil && (val(in.S3Bucket) == "" || val(in.S3Key) == ""):
+		return missing("UserBucket.S3Bucket and S3Key")
+	case in != nil:
+		return nil
+	case val(address) == "":
+		return missing("Url or UserBucket")
+	}
+	u, err := url.Parse(*address)
+	switch {
+	case err != nil || len(*address) > maxURL || u.Host == "" || !slices.Contains([]string{"https", "http", "s3"}, u.Scheme):
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Url is invalid. Expecting https://HOST/PATH or s3://BUCKET/KEY.", clip(*address))
+	case u.User != nil:
+		return apierr.New("InvalidParameterValue", "The Url has a user's name in it. Use a URL that is signed, or a bucket.")
+	}
+	return nil
+}
+
+// disk returns where a disk is that a request names, and how its task shows that.
+func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
+	shown = model.TaskDisk{Format: strings.ToUpper(val(format)), URL: val(address)}
+	from.Format = importFormats[shown.Format]
+	if in != nil {
+		shown.Bucket, shown.Key = *in.S3Bucket, *in.S3Key
+	} else if u, err := url.Parse(shown.URL); err == nil && u.Scheme == "s3" {
+		shown.Bucket, shown.Key = u.Host, strings.TrimPrefix(u.Path, "/")
+	}
+	if shown.Bucket == "" {
+		from.URL = shown.URL
+		for _, p := range a.deps.ImageReach {
+			from.Reach = append(from.Reach, p.String())
+		}
+		return from, shown, nil
+	}
+	from.Object = shown.Key
+	from.Place, err = a.bucket(c, shown.Bucket)
+	return from, shown, err
+}
+
+func checkImportSnapshot(in *gen.ImportSnapshotRequest) error {
+	if in.DiskContainer == nil {
+		return missing("DiskContainer")
+	}
+	if err := checkDisk(in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket); err != nil {
+		return err
+	}
+	if err := cmp.Or(checkSnapshotDescription(in.Description), checkSnapshotDescription(in.DiskContainer.Description)); err != nil {
+		return err
+	}
+	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "import-snapshot-task")
+	return err
+}
+
+// importSnapshot has a host make a snapshot of a disk in a file.
+func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*gen.ImportSnapshotResult, error) {
+	if err := checkImportSnapshot(in); err != nil {
+		return nil, err
+	}
+	if err := a.moreImageTasks(c); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "import-snapshot-task")
+	if err != nil {
+		return nil, err
+	}
+	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["import-snapshot-task"].Clone(), State: model.TaskActive}
+	from, shown, err := a.disk(c, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
+	if err != nil {
+		return nil, err
+	}
+	shown.Description = val(in.DiskContainer.Description)
+	s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: cmp.Or(t.Description, "Created by the task "+t.ID), Import: from})
+	if err != nil {
+		return nil, err
+	}
+	shown.Snapshot = s.ID
+	t.Disks = []model.TaskDisk{shown}
+	if err := store.ImageTasks.Put(c.Tx, t); err != nil {
+		return nil, err
+	}
+	out := toImportSnapshotTask(c, t)
+	return &gen.ImportSnapshotResult{ImportTaskId: out.ImportTaskId, Description: out.Description, SnapshotTaskDetail: out.SnapshotTaskDetail, Tags: out.Tags}, nil
+}
+
+// imported has a host make a snapshot for the caller.
+func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.Snapshot, error) {
+	if err := a.moreSnapshots(c, 1); err != nil {
+		return nil, err
+	}
+	var err error
+	if s.KMSKey, s.Key, err = SnapshotKey(c, a.deps.Keys, &e.on, str(e.key)); err != nil {
+		return nil, err
+	}
+	s.Owned = owner(c)
+	made, err := lifecycle.ImportSnapshot(c.Tx, s)
+	if errors.Is(err, lifecycle.ErrNoRepository) {
+		return nil, apierr.New("Unsupported", "There can be no import: %v.", err)
+	}
+	return made, err
+}
+
+func checkImportImage(in *gen.ImportImageRequest) error {
+	switch {
+	case len(in.DiskContainers) == 0:
+		return missing("DiskContainers")
+	case len(in.DiskContainers) > maxContainer:
+		return apierr.New("InvalidParameterValue", "The request has %d DiskContainers. An image can have %d.", len(in.DiskContainers), maxContainer)
+	case len(in.LicenseSpecifications) > 0:
+		return apierr.New("UnsupportedOperation", "License configurations are not supported.")
+	case len(val(in.Description)) > maxDescription:
+		return checkSnapshotDescription(in.Description)
+	}
+	devices := map[string]bool{}
+	for i, d := range in.DiskContainers {
+		if d == nil {
+			return missing("DiskContainers")
+		}
+		if d.SnapshotId != nil {
+			if d.Url != nil || d.UserBucket != nil {
+				return apierr.New("InvalidParameterCombination", "The parameter SnapshotId cannot be used with Url or UserBucket.")
+			}
+			if err := snapshotKind.check(*d.SnapshotId); err != nil {
+				return err
+			}
+		} else if err := checkDisk(d.Format, d.Url, d.UserBucket); err != nil {
+			return err
+		}
+		device := importedDevice(i, d)
+		if err := checkDevice(device); err != nil {
+			return err
+		}
+		if devices[device] {
+			return apierr.New("InvalidParameterValue", "The device '%s' is in more than one of the DiskContainers.", clip(device))
+		}
+		devices[device] = true
+	}
+	if err := cmp.Or(
+		oneOf("Architecture", in.Architecture, "x86_64", "arm64", "i386"), oneOf("Platform", in.Platform, "Linux", "Windows"),
+		oneOf("Hypervisor", in.Hypervisor, "xen"), oneOf("LicenseType", in.LicenseType, "AWS", "BYOL", "auto"),
+		checkBootMode(val(in.BootMode), "", false), checkEncryption(in.Encrypted, in.KmsKeyId),
+	); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "import-image-task")
+	return err
+}
+
+// importedDevice is what a disk of an imported image is called.
+func importedDevice(i int, d *gen.ImageDiskContainer) string {
+	if val(d.DeviceName) != "" {
+		return *d.DeviceName
+	}
+	return "/dev/sd" + string(rune('a'+i)) + map[bool]string{true: "1"}[i == 0]
+}
+
+// importImage has hosts make snapshots of disks in files, and then makes an image of these.
+func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.ImportImageResult, error) {
+	if err := checkImportImage(in); err != nil {
+		return nil, err
+	}
+	if err := a.moreImageTasks(c); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "import-image-task")
+	if err != nil {
+		return nil, err
+	}
+	t := &model.ImageTask{
+		ID: ids.New(ids.ImportImage), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["import-image-task"].Clone(), State: model.TaskActive,
+		Arch: orDefault(in.Architecture, "x86_64"), BootMode: val(in.BootMode), Platform: orDefault(in.Platform, "Linux"),
+	}
+	for i, d := range in.DiskContainers {
+		var shown model.TaskDisk
+		if d.SnapshotId != nil {
+			if shown, err = givenDisk(c, *d.SnapshotId); err != nil {
+				return nil, err
+			}
+		} else {
+			var from model.DiskImport
+			if from, shown, err = a.disk(c, d.Format, d.Url, d.UserBucket); err != nil {
+				return nil, err
+			}
+			from.Bootable = i == 0
+			s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: "Created by the task " + t.ID, Import: from})
+			if err != nil {
+				return nil, err
+			}
+			shown.Snapshot = s.ID
+		}
+		shown.Device, shown.Description = importedDevice(i, d), val(d.Description)
+		t.Disks = append(t.Disks, shown)
+	}
+	if err := store.ImageTasks.Put(c.Tx, t); err != nil {
+		return nil, err
+	}
+	if err := lifecycle.SettleTask(c.Tx, t.Disks[0].Snapshot); err != nil { // all may be there
+		return nil, err
+	}
+	x := toImportImageTask(c, store.ImageTasks.Get(c, t.ID))
+	return &gen.ImportImageResult{
+		Architecture: x.Architecture, Description: x.Description, Encrypted: x.Encrypted, Hypervisor: x.Hypervisor, ImageId: x.ImageId, ImportTaskId: x.ImportTaskId,
+		KmsKeyId: x.KmsKeyId, Platform: x.Platform, Progress: x.Progress, SnapshotDetails: x.SnapshotDetails, Status: x.Status, StatusMessage: x.StatusMessage, Tags: x.Tags,
+	}, nil
+}
+
+// givenDisk is a disk that is a snapshot of the caller's already.
+func givenDisk(c *action.Call, id string) (model.TaskDisk, error) {
+	s, err := ownStoredSnapshot(c, &id)
+	if err == nil && s.State != model.SnapshotCompleted {
+		err = apierr.New("IncorrectState", "The snapshot '%s' is %s: an image needs it to be 'completed'.", s.ID, s.State)
+	}
+	return model.TaskDisk{Snapshot: id, Given: true}, err
+}
+
+func (a *API) describeImportImageTasks(c *action.Call, in *gen.DescribeImportImageTasksRequest) (*gen.DescribeImportImageTasksResult, error) {
+	rows, next, err := importImageTasks.page(c, selection{in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeImportImageTasksResult{ImportImageTasks: described(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, nil
+}
+
+func (a *API) describeImportSnapshotTasks(c *action.Call, in *gen.DescribeImportSnapshotTasksRequest) (*gen.DescribeImportSnapshotTasksResult, error) {
+	rows, next, err := importSnapshotTasks.page(c, selection{in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: described(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, nil
+}
+
+func toUserBucket(d model.TaskDisk) *gen.UserBucketDetails {
+	if d.Bucket == "" || d.URL != "" {
+		return nil
+	}
+	return &gen.UserBucketDetails{S3Bucket: &d.Bucket, S3Key: &d.Key}
+}
+
+// shownSnapshot is the id of a disk's snapshot, once that is there. Of a task that failed there is none.
+func shownSnapshot(r store.Reader, d model.TaskDisk) (id *string, s *model.Snapshot) {
+	s = store.Snapshots.Get(r, d.Snapshot)
+	if s != nil && s.State == model.SnapshotCompleted {
+		id = &d.Snapshot
+	}
+	return id, s
+}
+
+func imageSize(bytes int64) *float64 {
+	if bytes == 0 {
+		return nil
+	}
+	return new(float64(bytes))
+}
+
+func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapshotTask {
+	d := t.Disks[0]
+	progress, message := taskProgress(r, t)
+	id, s := shownSnapshot(r, d)
+	out := &gen.SnapshotTaskDetail{
+		Description: &d.Description, DiskImageSize: imageSize(d.Bytes), Encrypted: new(s != nil && s.KMSKey != ""), Format: str(d.Format), Progress: progress, SnapshotId: id,
+		Status: new(taskStatus(t)), StatusMessage: message, Url: str(d.URL), UserBucket: toUserBucket(d),
+	}
+	if s != nil {
+		out.KmsKeyId = str(s.KMSKey)
+	}
+	return &gen.ImportSnapshotTask{ImportTaskId: &t.ID, Description: &t.Description, SnapshotTaskDetail: out, Tags: toTags(t.Tags)}
+}
+
+func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask {
+	progress, message := taskProgress(r, t)
+	out := &gen.ImportImageTask{
+		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: &t.Platform, ImageId: str(t.Image), Encrypted: new(false),
+		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: str(t.BootMode), Tags: toTags(t.Tags),
+	}
+	for _, d := range t.Disks {
+		id, s := shownSnapshot(r, d)
+		x := &gen.SnapshotDetail{
+			Description: str(d.Description), DeviceName: &d.Device, DiskImageSize: imageSize(d.Bytes), Format: str(d.Format), SnapshotId: id,
+			Status: new(taskStatus(t)), Url: str(d.URL), UserBucket: toUserBucket(d),
+		}
+		if id != nil {
+			x.Status = new(model.TaskCompleted)
+		}
+		if s != nil && s.KMSKey != "" {
+			out.Encrypted, out.KmsKeyId = new(true), &s.KMSKey
+		}
+		out.SnapshotDetails = append(out.SnapshotDetails, x)
+	}
+	return out
+}

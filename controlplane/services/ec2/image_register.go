@@ -1,0 +1,109 @@
+package ec2
+
+import (
+	"cmp"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerRegisterImage(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "RegisterImage", Mutates: true, Resource: "image"}, a.registerImage)
+}
+
+// registerImage makes an image of another one's content, to start otherwise.
+func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.RegisterImageResult, error) {
+	if err := refuseRegister(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	base, err := contentOf(c, in)
+	if err != nil {
+		return nil, err
+	}
+	if in.Architecture != nil && *in.Architecture != base.Arch {
+		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' is not that of the snapshot's programs, '%s'.", clip(*in.Architecture), base.Arch)
+	}
+	if err := imageNameIsFree(c, val(in.Name)); err != nil {
+		return nil, err
+	}
+	made, err := RegisterLocalImage(c.Tx, LocalImage{
+		Owner: owner(c), Name: val(in.Name), Description: val(in.Description), Digest: base.Digest, Source: base.Source,
+		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: val(in.RootDeviceName),
+		BootMode: orDefault(in.BootMode, base.BootMode), TPM: val(in.TpmSupport), Tags: tags["image"],
+	})
+	if err != nil {
+		return nil, err
+	}
+	next := *made
+	next.SnapshotID, next.IMDSSupport = base.SnapshotID, val(in.ImdsSupport)
+	if next.UefiData, err = uefiData(c, in.UefiData, next.BootMode); err != nil {
+		return nil, err
+	}
+	if s := store.Snapshots.Get(c, next.SnapshotID); s != nil {
+		next.Encrypted = s.KMSKey != ""
+	}
+	if next.Devices, err = imageDevices(c, in.BlockDeviceMappings, next.RootDevice); err != nil {
+		return nil, err
+	}
+	for _, m := range in.BlockDeviceMappings {
+		if root := rootVolume(&next); *m.DeviceName == root.device && m.Ebs != nil {
+			if err := root.mapped(c, m.Ebs); err != nil {
+				return nil, err
+			}
+			next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
+		}
+	}
+	// Terraform replaces an image that shows anything else than it asked for.
+	next.ENASupport, next.BootMode = orDefault(in.EnaSupport, true), orDefault(in.BootMode, base.BootMode)
+	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
+}
+
+// refuseRegister refuses what images cannot have here.
+func refuseRegister(in *gen.RegisterImageRequest) error {
+	unsupported := func(what string) error {
+		return apierr.New("UnsupportedOperation", "%s not supported.", what)
+	}
+	switch {
+	case in.ImageLocation != nil:
+		return unsupported("Images in S3 are")
+	case in.KernelId != nil || in.RamdiskId != nil || val(in.VirtualizationType) == "paravirtual":
+		return unsupported("Paravirtual images are")
+	case len(in.BillingProducts) > 0:
+		return unsupported("Billing products are")
+	case val(in.Name) == "":
+		return missing("Name")
+	}
+	return nil
+}
+
+// contentOf returns the image whose snapshot the root device is to be made of.
+func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, error) {
+	root, snapshot := cmp.Or(val(in.RootDeviceName), "/dev/xvda"), ""
+	for _, m := range in.BlockDeviceMappings {
+		switch {
+		case m.NoDevice != nil || m.VirtualName != nil:
+		case val(m.DeviceName) == root && m.Ebs != nil:
+			snapshot = val(m.Ebs.SnapshotId)
+		}
+	}
+	if snapshot == "" {
+		return nil, apierr.New("InvalidBlockDeviceMapping", "The root device '%s' has no snapshot in the block device mappings.", clip(root))
+	}
+	for i := range imagesOf(c) {
+		if i.SnapshotID == snapshot {
+			return i.Image, nil
+		}
+	}
+	from, err := snapshotContent(c, snapshot)
+	if err != nil {
+		return nil, err
+	}
+	return &model.Image{Arch: orDefault(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}, nil
+}

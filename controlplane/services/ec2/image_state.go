@@ -1,0 +1,111 @@
+package ec2
+
+import (
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// An image that its owner disabled: nobody starts anything of it, and lists pass it over unless asked.
+const imageDisabled = "disabled"
+
+// How an image is kept from being deregistered, as EC2 has it.
+const (
+	unprotected       = "disabled"
+	protected         = "enabled-without-cooldown"
+	protectedCooldown = "enabled-with-cooldown"
+	cooldown          = 24 * time.Hour
+)
+
+// latestDeprecation is how far ahead an image may be deprecated, in years.
+const latestDeprecation = 10
+
+func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
+	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Mutates: true, Resource: "image"} }
+	wire.Handle(r, spec("DisableImage"), func(c *action.Call, in *gen.DisableImageRequest) (*gen.DisableImageResult, error) {
+		return &gen.DisableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			i.State = imageDisabled
+			i.Public, i.LaunchUsers = false, nil // as EC2 does
+			return nil
+		})
+	})
+	wire.Handle(r, spec("EnableImage"), func(c *action.Call, in *gen.EnableImageRequest) (*gen.EnableImageResult, error) {
+		return &gen.EnableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			i.State = imageAvailable
+			return nil
+		})
+	})
+	wire.Handle(r, spec("EnableImageDeprecation"), func(c *action.Call, in *gen.EnableImageDeprecationRequest) (*gen.EnableImageDeprecationResult, error) {
+		return &gen.EnableImageDeprecationResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			at := val(in.DeprecateAt)
+			if at.Before(c.Now()) || at.After(c.Now().AddDate(latestDeprecation, 0, 0)) {
+				return apierr.New("InvalidParameterValue", "Value (%s) for parameter deprecateAt is invalid. It must be in the future, and at most %d years ahead.", at.Format(time.RFC3339), latestDeprecation)
+			}
+			i.Deprecated = at.UTC().Round(time.Minute)
+			return nil
+		})
+	})
+	wire.Handle(r, spec("DisableImageDeprecation"), func(c *action.Call, in *gen.DisableImageDeprecationRequest) (*gen.DisableImageDeprecationResult, error) {
+		return &gen.DisableImageDeprecationResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			i.Deprecated = time.Time{}
+			return nil
+		})
+	})
+	wire.Handle(r, spec("EnableImageDeregistrationProtection"), func(c *action.Call, in *gen.EnableImageDeregistrationProtectionRequest) (*gen.EnableImageDeregistrationProtectionResult, error) {
+		return &gen.EnableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			if i.Protection = protected; val(in.WithCooldown) {
+				i.Protection = protectedCooldown
+			}
+			return nil
+		})
+	})
+	wire.Handle(r, spec("DisableImageDeregistrationProtection"), func(c *action.Call, in *gen.DisableImageDeregistrationProtectionRequest) (*gen.DisableImageDeregistrationProtectionResult, error) {
+		return &gen.DisableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
+			if i.Protection == protectedCooldown {
+				i.ProtectedUntil = c.Now().Add(cooldown)
+			}
+			i.Protection = ""
+			return nil
+		})
+	})
+}
+
+// changeImage changes an image of the caller's, which may be disabled.
+func changeImage(c *action.Call, id *string, change func(*model.Image) error) error {
+	i := store.Images.Get(c, val(id))
+	if i == nil || !i.OwnedBy(c.Account, c.Region) || i.State != imageDisabled {
+		var err error
+		if i, err = ownImage(c, id); err != nil {
+			return err
+		}
+	}
+	next := *i
+	if err := change(&next); err != nil {
+		return err
+	}
+	return store.Images.Put(c.Tx, &next)
+}
+
+// mayDeregister refuses what is protected, or was until lately.
+func mayDeregister(c *action.Call, i *model.Image) error {
+	switch {
+	case i.Protection != "":
+		return apierr.New("OperationNotPermitted", "The image '%s' is protected from being deregistered. Disable its deregistration protection, and try again.", i.ID)
+	case c.Now().Before(i.ProtectedUntil):
+		return apierr.New("OperationNotPermitted", "The image '%s' was protected from being deregistered, and stays so until %s.", i.ID, i.ProtectedUntil.Format(time.RFC3339))
+	}
+	return nil
+}
+
+// deprecationTime is when lists of others begin to pass an image over.
+func deprecationTime(i *model.Image) *string {
+	if i.Deprecated.IsZero() {
+		return nil
+	}
+	return new(creationDate(i.Deprecated))
+}

@@ -1,0 +1,164 @@
+package ec2
+
+import (
+	"cmp"
+	"iter"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "ImportImage", Mutates: true, Resource: "import-image-task", Partial: "no licenses; RoleName is not used"}, a.importImage)
+	wire.Check(r, "ImportImage", checkImportImage)
+	wire.Handle(r, wire.Spec{Name: "DescribeImportImageTasks", Resource: "import-image-task"}, a.describeImportImageTasks)
+	wire.Handle(r, wire.Spec{Name: "ImportSnapshot", Mutates: true, Resource: "import-snapshot-task", Partial: "RoleName is not used"}, a.importSnapshot)
+	wire.Check(r, "ImportSnapshot", checkImportSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeImportSnapshotTasks", Resource: "import-snapshot-task"}, a.describeImportSnapshotTasks)
+	wire.Handle(r, wire.Spec{Name: "CancelImportTask", Mutates: true, Resource: "import-image-task"}, a.cancelImportTask)
+	wire.Handle(r, wire.Spec{Name: "ExportImage", Mutates: true, Resource: "export-image-task", Partial: "RoleName is not used"}, a.exportImage)
+	wire.Check(r, "ExportImage", checkExportImage)
+	wire.Handle(r, wire.Spec{Name: "DescribeExportImageTasks", Resource: "export-image-task"}, a.describeExportImageTasks)
+	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Mutates: true, Resource: "export-image-task"}, a.cancelExportTask)
+}
+
+var (
+	importImageTaskKind    = idKind{ids.ImportImage, "InvalidConversionTaskId.Malformed", "InvalidConversionTaskId", "import image task", false}
+	importSnapshotTaskKind = idKind{ids.ImportSnapshot, "InvalidConversionTaskId.Malformed", "InvalidConversionTaskId", "import snapshot task", false}
+	exportImageTaskKind    = idKind{ids.ExportImage, "InvalidExportTaskID.Malformed", "InvalidExportTaskID.NotFound", "export image task", false}
+)
+
+// tasksOf yields the caller's tasks of a kind.
+func tasksOf(kind idKind) func(*action.Call) iter.Seq[*model.ImageTask] {
+	return func(c *action.Call) iter.Seq[*model.ImageTask] {
+		return func(yield func(*model.ImageTask) bool) {
+			for t := range ownedRows(store.ImageTasks)(c) {
+				if ids.Valid(kind.prefix, t.ID) && !yield(t) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// taggedTasks is how the tags of a kind of tasks are read and written.
+func taggedTasks(resourceType string, kind idKind) taggable {
+	t := taggedTable(resourceType, kind, store.ImageTasks, func(r *model.ImageTask) string { return r.ID }, func(r *model.ImageTask) *model.Tags { return &r.Tags })
+	t.all = func(c *action.Call) iter.Seq2[string, model.Tags] {
+		return func(yield func(string, model.Tags) bool) {
+			for x := range tasksOf(kind)(c) {
+				if !yield(x.ID, x.Tags) {
+					return
+				}
+			}
+		}
+	}
+	return t
+}
+
+func taskListing(action string, kind idKind) *listing[*model.ImageTask] {
+	return &listing[*model.ImageTask]{
+		action: action, kind: kind, rows: tasksOf(kind), get: ownedByID(store.ImageTasks),
+		id: func(t *model.ImageTask) string { return t.ID }, limits: wire.PageLimits{Min: 1, Max: 1000},
+		filters: wire.FilterTable[*model.ImageTask]{
+			Tags:   func(t *model.ImageTask) map[string]string { return t.Tags },
+			Fields: map[string]func(*model.ImageTask) []string{"task-state": func(t *model.ImageTask) []string { return stringValue(taskStatus(t)) }},
+		},
+	}
+}
+
+var (
+	importImageTasks    = taskListing("DescribeImportImageTasks", importImageTaskKind)
+	importSnapshotTasks = taskListing("DescribeImportSnapshotTasks", importSnapshotTaskKind)
+	exportImageTasks    = taskListing("DescribeExportImageTasks", exportImageTaskKind)
+)
+
+// taskStatus is a task's state as EC2 shows it: of the three kinds only imports of snapshots can be in error. The others that
+// fail are deleted, and say why.
+func taskStatus(t *model.ImageTask) string {
+	if t.State == model.TaskFailed && !ids.Valid(ids.ImportSnapshot, t.ID) {
+		return model.TaskDeleted
+	}
+	return t.State
+}
+
+// taskProgress returns how far an active task is, in percent, and what it is at. Of one that is over it is no progress, and why
+// it ended.
+func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string) {
+	if t.State != model.TaskActive {
+		return nil, str(t.Message)
+	}
+	done, stage := t.Progress, t.Stage
+	if len(t.Disks) > 0 {
+		done, stage = 0, ""
+		for _, d := range t.Disks {
+			s := store.Snapshots.Get(r, d.Snapshot)
+			if s == nil {
+				continue
+			}
+			if done += s.Progress; s.State == model.SnapshotPending && stage == "" {
+				stage = cmp.Or(s.Import.Stage, "pending")
+			}
+		}
+		done /= len(t.Disks)
+	}
+	return new(strconv.Itoa(done)), str(stage)
+}
+
+func (a *API) moreImageTasks(c *action.Call) error {
+	if !c.Knows(3) {
+		return store.ErrUpgrading
+	}
+	active := func(t *model.ImageTask) bool { return t.State == model.TaskActive }
+	return a.within(c, quotaImageTasks, count(ownedRows(store.ImageTasks)(c), active), 1)
+}
+
+// cancellable returns a task of the caller's that has not ended.
+func cancellable(c *action.Call, k idKind, id *string) (*model.ImageTask, error) {
+	t, err := require(c, k, store.ImageTasks, val(id))
+	if err == nil && t.State != model.TaskActive {
+		return nil, apierr.New("IncorrectState", "The task '%s' is %s: only one that is active can be cancelled.", t.ID, taskStatus(t))
+	}
+	return t, err
+}
+
+func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) (*gen.CancelImportTaskResult, error) {
+	if in.ImportTaskId == nil {
+		return nil, missing("ImportTaskId")
+	}
+	kind := importImageTaskKind
+	if ids.Valid(ids.ImportSnapshot, *in.ImportTaskId) {
+		kind = importSnapshotTaskKind
+	}
+	t, err := cancellable(c, kind, in.ImportTaskId)
+	if err != nil {
+		return nil, err
+	}
+	return &gen.CancelImportTaskResult{ImportTaskId: &t.ID, PreviousState: &t.State, State: new(model.TaskDeleted)}, lifecycle.CancelTask(c.Tx, t, val(in.CancelReason))
+}
+
+func (a *API) cancelExportTask(c *action.Call, in *gen.CancelExportTaskRequest) (*gen.CancelExportTaskResult, error) {
+	t, err := cancellable(c, exportImageTaskKind, in.ExportTaskId)
+	if err != nil {
+		return nil, err
+	}
+	return &gen.CancelExportTaskResult{}, lifecycle.CancelTask(c.Tx, t, "")
+}
+
+// bucket returns where a bucket is that accounts import images from and export them to.
+func (a *API) bucket(c *action.Call, name string) (place string, err error) {
+	if place = a.deps.ImageBuckets[c.Account+"/"+name]; place == "" {
+		place = a.deps.ImageBuckets[name]
+	}
+	if place == "" {
+		return "", apierr.New("InvalidParameter", "There is no bucket '%s' for images: the operator names those that there are with --image-bucket.", clip(name))
+	}
+	return place, nil
+}

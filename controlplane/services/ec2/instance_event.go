@@ -1,0 +1,47 @@
+package ec2
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// eventShown is how long an event is described after it is over.
+const eventShown = 14 * 24 * time.Hour
+
+// eventsOf describes that an instance's guest is being started again, or was: by EC2's code for
+// a reboot of the host, or of the instance alone.
+func eventsOf(i *instanceRow) []*gen.InstanceStatusEvent {
+	out := []*gen.InstanceStatusEvent{}
+	b := i.boot
+	if i.state != model.StateRunning || b == nil || b.Restart.Why == "" {
+		return out
+	}
+	sum := sha256.Sum256([]byte(b.ID))
+	id := fmt.Sprintf("instance-event-0%x", sum[:8])
+	code, text := "instance-reboot", "The instance is started again: "+b.Restart.Why
+	if b.Restart.ByHost {
+		code = "system-reboot"
+	}
+	e := &gen.InstanceStatusEvent{InstanceEventId: &id, Code: &code, Description: &text, NotBefore: &b.Restart.After}
+	if b.Phase >= model.PhaseRunning {
+		if time.Since(b.LastChange) > eventShown {
+			return out
+		}
+		text, e.NotAfter = "[Completed] "+text, &b.LastChange // tools pass over those that begin so
+	}
+	return append(out, e)
+}
+
+// ofEvent makes a filter of a field of events.
+func ofEvent(field func(*gen.InstanceStatusEvent) []string) instanceField {
+	return func(i *instanceRow) (values []string) {
+		for _, e := range eventsOf(i) {
+			values = append(values, field(e)...)
+		}
+		return values
+	}
+}

@@ -1,0 +1,56 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func (a *API) registerInstanceMonitoring(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "MonitorInstances", Mutates: true, Resource: "instance"}, func(c *action.Call, in *gen.MonitorInstancesRequest) (*gen.MonitorInstancesResult, error) {
+		all, err := setMonitoring(c, in.InstanceIds, true)
+		return &gen.MonitorInstancesResult{InstanceMonitorings: all}, err
+	})
+	wire.Handle(r, wire.Spec{Name: "UnmonitorInstances", Mutates: true, Resource: "instance"}, func(c *action.Call, in *gen.UnmonitorInstancesRequest) (*gen.UnmonitorInstancesResult, error) {
+		all, err := setMonitoring(c, in.InstanceIds, false)
+		return &gen.UnmonitorInstancesResult{InstanceMonitorings: all}, err
+	})
+	wire.Handle(r, wire.Spec{Name: "GetPasswordData", Resource: "instance"}, getPasswordData)
+}
+
+// setMonitoring keeps what instances are to have, and answers as EC2 does while it sets about it.
+func setMonitoring(c *action.Call, wanted []string, on bool) ([]*gen.InstanceMonitoring, error) {
+	if len(wanted) == 0 {
+		return nil, missing("InstanceId")
+	}
+	rows, err := instanceListing.named(c, wanted)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]*gen.InstanceMonitoring, 0, len(rows))
+	for _, i := range rows {
+		state := monitoringState(i)
+		if i.Monitoring != on {
+			if state = "disabling"; on {
+				state = "pending"
+			}
+			next := *i.Instance
+			next.Monitoring = on
+			if err := store.Instances.Put(c.Tx, &next); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, &gen.InstanceMonitoring{InstanceId: &i.ID, Monitoring: &gen.Monitoring{State: &state}})
+	}
+	return out, nil
+}
+
+// getPasswordData is about Windows' first password. Guests of others have none.
+func getPasswordData(c *action.Call, in *gen.GetPasswordDataRequest) (*gen.GetPasswordDataResult, error) {
+	i, err := getInstance(c, in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	return &gen.GetPasswordDataResult{InstanceId: &i.ID, PasswordData: new(""), Timestamp: &i.LaunchTime}, nil
+}

@@ -1,0 +1,179 @@
+package ec2
+
+import (
+	"iter"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "AssociateIamInstanceProfile", Resource: "instance", Mutates: true}, associateProfile)
+	wire.Handle(r, wire.Spec{Name: "ReplaceIamInstanceProfileAssociation", Resource: "instance", Mutates: true}, replaceProfile)
+	wire.Handle(r, wire.Spec{Name: "DisassociateIamInstanceProfile", Resource: "instance", Mutates: true}, disassociateProfile)
+	wire.Handle(r, wire.Spec{Name: "DescribeIamInstanceProfileAssociations", Resource: "instance"}, describeProfiles)
+}
+
+// askedProfile returns the instance profile that a request names, or nil if it names none. It
+// must have a role: a guest would get nothing by it.
+func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSpecification) (*model.InstanceProfile, error) {
+	if spec == nil || val(spec.Name) == "" && val(spec.Arn) == "" {
+		return nil, nil
+	}
+	name, arn := val(spec.Name), val(spec.Arn)
+	if name != "" && arn != "" {
+		return nil, apierr.New("InvalidParameterCombination", "The parameter 'iamInstanceProfile.name' may not be used in combination with 'iamInstanceProfile.arn'")
+	}
+	if arn != "" {
+		name = arn[strings.LastIndexByte(arn, '/')+1:]
+	}
+	p := store.InstanceProfiles.First(r, "name", store.IAMName(account, "instance-profile", name))
+	switch {
+	case arn != "" && (p == nil || p.ARN() != arn):
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.arn is invalid. Invalid IAM Instance Profile ARN", clip(arn))
+	case p == nil:
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.name is invalid. Invalid IAM Instance Profile name", clip(name))
+	case p.Role == "":
+		return nil, apierr.New("InvalidParameterValue", "IAM Instance Profile \"%s\" has no associated IAM Roles", p.ARN())
+	}
+	return p, nil
+}
+
+// withProfile is what an instance has of a profile from now on.
+func withProfile(c *action.Call, p *model.InstanceProfile) model.ProfileAssociation {
+	if p == nil {
+		return model.ProfileAssociation{}
+	}
+	return model.ProfileAssociation{ID: ids.New(ids.ProfileAssoc), Profile: p.ID, ARN: p.ARN(), Since: c.Now()}
+}
+
+// changeProfile gives an instance another association.
+func changeProfile(c *action.Call, i *instanceRow, spec *gen.IamInstanceProfileSpecification) (*gen.IamInstanceProfileAssociation, error) {
+	p, err := askedProfile(c, c.Account, spec)
+	if err != nil {
+		return nil, err
+	}
+	if p == nil {
+		return nil, missing("IamInstanceProfile")
+	}
+	row := *i.Instance
+	row.Profile = withProfile(c, p)
+	return toProfileAssociation(&row, gen.IamInstanceProfileAssociationStateAssociating), store.Instances.Put(c.Tx, &row)
+}
+
+func associateProfile(c *action.Call, in *gen.AssociateIamInstanceProfileRequest) (*gen.AssociateIamInstanceProfileResult, error) {
+	i, err := getInstance(c, in.InstanceId)
+	switch {
+	case err != nil:
+		return nil, err
+	case i.Effective() == model.WantTerminated:
+		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in a state from which it can be given an instance profile.", i.ID)
+	case i.Profile.ID != "":
+		return nil, apierr.New("IncorrectState", "There is an existing association for instance %s", i.ID)
+	}
+	out, err := changeProfile(c, i, in.IamInstanceProfile)
+	return &gen.AssociateIamInstanceProfileResult{IamInstanceProfileAssociation: out}, err
+}
+
+func replaceProfile(c *action.Call, in *gen.ReplaceIamInstanceProfileAssociationRequest) (*gen.ReplaceIamInstanceProfileAssociationResult, error) {
+	i, err := byProfileAssociation(c, val(in.AssociationId))
+	if err != nil {
+		return nil, err
+	}
+	out, err := changeProfile(c, i, in.IamInstanceProfile)
+	return &gen.ReplaceIamInstanceProfileAssociationResult{IamInstanceProfileAssociation: out}, err
+}
+
+func disassociateProfile(c *action.Call, in *gen.DisassociateIamInstanceProfileRequest) (*gen.DisassociateIamInstanceProfileResult, error) {
+	i, err := byProfileAssociation(c, val(in.AssociationId))
+	if err != nil {
+		return nil, err
+	}
+	out := toProfileAssociation(i.Instance, gen.IamInstanceProfileAssociationStateDisassociating)
+	row := *i.Instance
+	row.Profile = model.ProfileAssociation{}
+	return &gen.DisassociateIamInstanceProfileResult{IamInstanceProfileAssociation: out}, store.Instances.Put(c.Tx, &row)
+}
+
+// byProfileAssociation returns the caller's instance that has an association.
+func byProfileAssociation(c *action.Call, id string) (*instanceRow, error) {
+	rows, err := profileListing.named(c, []string{id})
+	if err != nil {
+		return nil, err
+	}
+	return rows[0], nil
+}
+
+// profileListing has the instances with a profile, by their associations.
+var profileListing = &listing[*instanceRow]{
+	action: "DescribeIamInstanceProfileAssociations",
+	kind:   profileAssociationKind,
+	rows: func(c *action.Call) iter.Seq[*instanceRow] {
+		return func(yield func(*instanceRow) bool) {
+			for i := range store.Instances.Prefix(c, "profile", store.Key(c.Account, c.Region, "")) {
+				if row := newInstanceRow(c, i); row.state != model.StateTerminated && !yield(row) {
+					return
+				}
+			}
+		}
+	},
+	get: func(c *action.Call, id string) (*instanceRow, bool) {
+		i := store.Instances.First(c, "profile", store.Key(c.Account, c.Region, id))
+		if i == nil {
+			return nil, false
+		}
+		row := newInstanceRow(c, i)
+		return row, row.state != model.StateTerminated
+	},
+	id: func(i *instanceRow) string { return i.Profile.ID },
+	filters: wire.FilterTable[*instanceRow]{Fields: map[string]func(*instanceRow) []string{
+		"instance-id": func(i *instanceRow) []string { return stringValue(i.ID) },
+		"state":       always[*instanceRow](gen.IamInstanceProfileAssociationStateAssociated),
+	}},
+	limits: wire.PageLimits{Min: 5, Max: 1000},
+}
+
+func describeProfiles(c *action.Call, in *gen.DescribeIamInstanceProfileAssociationsRequest) (*gen.DescribeIamInstanceProfileAssociationsResult, error) {
+	rows, next, err := profileListing.page(c, selection{in.AssociationIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: described(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
+		return toProfileAssociation(i.Instance, gen.IamInstanceProfileAssociationStateAssociated)
+	})}, nil
+}
+
+func toProfileAssociation(i *model.Instance, state string) *gen.IamInstanceProfileAssociation {
+	return &gen.IamInstanceProfileAssociation{AssociationId: &i.Profile.ID, InstanceId: &i.ID, IamInstanceProfile: toProfile(i), State: &state, Timestamp: &i.Profile.Since}
+}
+
+// toProfile shows the instance's profile; nil is none.
+func toProfile(i *model.Instance) *gen.IamInstanceProfile {
+	if i.Profile.ID == "" {
+		return nil
+	}
+	return &gen.IamInstanceProfile{Arn: &i.Profile.ARN, Id: &i.Profile.Profile}
+}
+
+// newProfile adds what a request gives to an instance that it names.
+func (r *accessOf) newProfile(spec *gen.IamInstanceProfileSpecification) {
+	if p, err := askedProfile(r, r.Account, spec); err == nil && p != nil {
+		for _, about := range r.out {
+			about.Keys["ec2:NewInstanceProfile"] = []string{p.ARN()}
+		}
+		r.passes(p)
+	}
+}
+
+// passes adds the role that guests are given by a profile: who does that needs iam:PassRole on it.
+func (r *accessOf) passes(p *model.InstanceProfile) {
+	if role := store.Identities.Get(r, p.Role); role != nil {
+		r.out = append(r.out, wire.Resource{ARN: role.ARN(), Action: "iam:PassRole", Keys: map[string][]string{"iam:PassedToService": {"ec2.amazonaws.com"}}})
+	}
+}

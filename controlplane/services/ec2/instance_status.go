@@ -1,0 +1,133 @@
+package ec2
+
+import (
+	"iter"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func (a *API) registerInstanceStatus(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceStatus", Resource: "instance"}, a.describeInstanceStatus)
+}
+
+var statusListing = &listing[*instanceRow]{
+	action:  "DescribeInstanceStatus",
+	kind:    instanceKind,
+	rows:    instanceListing.rows,
+	get:     instanceListing.get,
+	id:      instanceListing.id,
+	filters: statusFilters,
+	limits:  wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "instanceIds"},
+}
+
+var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
+	"availability-zone":            func(i *instanceRow) []string { return stringValue(i.Zone) },
+	"availability-zone-id":         func(i *instanceRow) []string { return stringValue(model.ZoneID(i.Zone)) },
+	"instance-state-code":          func(i *instanceRow) []string { return intStr(i.state.Code) },
+	"instance-state-name":          func(i *instanceRow) []string { return stringValue(i.state.Name) },
+	"instance-status.reachability": func(i *instanceRow) []string { return stringValue(instanceCheck(i).reachability) },
+	"instance-status.status":       func(i *instanceRow) []string { return stringValue(instanceCheck(i).status) },
+	"system-status.reachability":   func(i *instanceRow) []string { return stringValue(systemCheck(i).reachability) },
+	"system-status.status":         func(i *instanceRow) []string { return stringValue(systemCheck(i).status) },
+	"operator.managed":             always[*instanceRow]("false"),
+	"attached-ebs-status.status":   func(i *instanceRow) []string { return stringValue(systemCheck(i).status) },
+
+	"event.code":                ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Code) }),
+	"event.description":         ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Description) }),
+	"event.instance-event-id":   ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.InstanceEventId) }),
+	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(val(e.NotAfter)) }),
+	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(val(e.NotBefore)) }),
+	"event.not-before-deadline": noValue[*instanceRow],
+	"operator.principal":        noValue[*instanceRow],
+}}
+
+// check is the outcome of one of EC2's status checks.
+type check struct {
+	status       string // ok, impaired, insufficient-data, not-applicable
+	reachability string // passed, failed, insufficient-data; empty if not applicable
+	since        time.Time
+}
+
+var (
+	checkPassed   = check{status: "ok", reachability: "passed"}
+	checkUnknown  = check{status: "insufficient-data", reachability: "insufficient-data"}
+	notApplicable = check{status: "not-applicable"}
+)
+
+// systemCheck says whether the instance's host answers.
+func systemCheck(i *instanceRow) check {
+	if i.state != model.StateRunning {
+		return notApplicable
+	}
+	h := store.Hosts.Get(i.r, i.boot.Host)
+	switch {
+	case h == nil:
+		return checkUnknown
+	case !h.Up:
+		return check{status: "impaired", reachability: "failed", since: h.UpChanged}
+	}
+	return checkPassed
+}
+
+// instanceCheck says whether the guest runs and has what it needs, as far as its host knows.
+func instanceCheck(i *instanceRow) check {
+	switch s := systemCheck(i); {
+	case s.status == "ok" && i.boot.Phase < model.PhaseRunning:
+		return check{status: "initializing", reachability: "initializing"} // it is started again
+	case s.status == "ok" && i.boot.Impaired != "":
+		return check{status: "impaired", reachability: "failed", since: i.boot.ImpairedSince}
+	case s.status != "impaired":
+		return s
+	}
+	return checkUnknown // the host that would know does not answer
+}
+
+func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceStatusRequest) (*gen.DescribeInstanceStatusResult, error) {
+	l := *statusListing
+	all := val(in.IncludeAllInstances)
+	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
+		return func(yield func(*instanceRow) bool) {
+			for i := range statusListing.rows(c) {
+				if (all || i.state == model.StateRunning) && !yield(i) {
+					return
+				}
+			}
+		}
+	}
+	rows, next, err := l.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DescribeInstanceStatusResult{InstanceStatuses: []*gen.InstanceStatus{}, NextToken: next}
+	for _, i := range rows {
+		if all || i.state == model.StateRunning {
+			out.InstanceStatuses = append(out.InstanceStatuses, toStatus(i))
+		}
+	}
+	return out, nil
+}
+
+func toStatus(i *instanceRow) *gen.InstanceStatus {
+	return &gen.InstanceStatus{
+		AvailabilityZone: &i.Zone, InstanceId: &i.ID, InstanceState: toState(i.state), Events: eventsOf(i),
+		InstanceStatus: instanceCheck(i).shown(), SystemStatus: systemCheck(i).shown(),
+	}
+}
+
+func (k check) shown() *gen.InstanceStatusSummary {
+	out := &gen.InstanceStatusSummary{Status: &k.status, Details: []*gen.InstanceStatusDetails{}}
+	if k.reachability == "" {
+		return out
+	}
+	d := &gen.InstanceStatusDetails{Name: new("reachability"), Status: &k.reachability}
+	if !k.since.IsZero() {
+		d.ImpairedSince = &k.since
+	}
+	out.Details = append(out.Details, d)
+	return out
+}

@@ -1,0 +1,104 @@
+package ec2
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerRequirements(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "GetInstanceTypesFromInstanceRequirements", Resource: "instance-type", Partial: "without prices"}, a.typesFromRequirements)
+	wire.Check(r, "GetInstanceTypesFromInstanceRequirements", checkRequirements)
+}
+
+func checkRequirements(in *gen.GetInstanceTypesFromInstanceRequirementsRequest) error {
+	q := in.InstanceRequirements
+	switch {
+	case q.VCpuCount == nil || q.VCpuCount.Min == nil:
+		return missing("InstanceRequirements.VCpuCount.Min")
+	case q.MemoryMiB == nil || q.MemoryMiB.Min == nil:
+		return missing("InstanceRequirements.MemoryMiB.Min")
+	case len(q.AllowedInstanceTypes) > 0 && len(q.ExcludedInstanceTypes) > 0:
+		return apierr.New("InvalidParameterCombination", "AllowedInstanceTypes and ExcludedInstanceTypes cannot be specified together.")
+	}
+	return nil
+}
+
+// inBounds reports whether a value is within bounds, either of which may be absent.
+func inBounds[T int64 | float64](v T, least, most *T) bool {
+	return (least == nil || v >= *least) && (most == nil || v <= *most)
+}
+
+// allows reports whether a requirement (included, excluded or required; without one the usual word
+// counts) allows a type that has a property, or lacks it.
+func allows(word *string, usual string, has bool) bool {
+	switch orDefault(word, usual) {
+	case "required":
+		return has
+	case "excluded":
+		return !has
+	}
+	return true
+}
+
+// namedLike reports whether a type's name is one of several, in which * is any characters.
+func namedLike(name string, patterns []string) bool {
+	return slices.ContainsFunc(patterns, func(p string) bool {
+		form, err := regexp.Compile("^" + strings.ReplaceAll(regexp.QuoteMeta(p), `\*`, ".*") + "$")
+		return err == nil && form.MatchString(name)
+	})
+}
+
+var manufacturers = map[string]string{"Intel": "intel", "AMD": "amd", "AWS": "amazon-web-services"}
+
+// meets reports whether a type has what is required. There are no accelerators, bare
+// metal nor prices here: who requires those gets nothing, and bounds on prices leave nothing out.
+func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
+	memory := float64(t.MemoryMiB) / 1024 / float64(t.VCPUs)
+	switch {
+	case !inBounds(int64(t.VCPUs), q.VCpuCount.Min, q.VCpuCount.Max), !inBounds(int64(t.MemoryMiB), q.MemoryMiB.Min, q.MemoryMiB.Max):
+		return false
+	case q.MemoryGiBPerVCpu != nil && !inBounds(memory, q.MemoryGiBPerVCpu.Min, q.MemoryGiBPerVCpu.Max):
+		return false
+	case len(q.CpuManufacturers) > 0 && !slices.Contains(q.CpuManufacturers, manufacturers[t.Manufacturer]):
+		return false
+	case namedLike(t.Name, q.ExcludedInstanceTypes), len(q.AllowedInstanceTypes) > 0 && !namedLike(t.Name, q.AllowedInstanceTypes):
+		return false
+	case len(q.InstanceGenerations) > 0 && !slices.Contains(q.InstanceGenerations, map[bool]string{true: "previous", false: "current"}[t.Previous]):
+		return false
+	case !allows(q.BareMetal, "excluded", false), !allows(q.BurstablePerformance, "excluded", t.Burstable), !allows(q.LocalStorage, "included", t.Store.Disks > 0):
+		return false
+	case q.NetworkInterfaceCount != nil && !inBounds(int64(t.Interfaces), q.NetworkInterfaceCount.Min, q.NetworkInterfaceCount.Max):
+		return false
+	case q.BaselineEbsBandwidthMbps != nil && !inBounds(int64(t.EBS.BaselineMbps), q.BaselineEbsBandwidthMbps.Min, q.BaselineEbsBandwidthMbps.Max):
+		return false
+	case q.NetworkBandwidthGbps != nil && !inBounds(max(t.NetworkPeak, t.NetworkGbps), q.NetworkBandwidthGbps.Min, q.NetworkBandwidthGbps.Max):
+		return false
+	case q.TotalLocalStorageGB != nil && !inBounds(float64(t.Store.TotalGB()), q.TotalLocalStorageGB.Min, q.TotalLocalStorageGB.Max):
+		return false
+	case t.Store.Disks > 0 && len(q.LocalStorageTypes) > 0 && !slices.Contains(q.LocalStorageTypes, "ssd"):
+		return false
+	case val(q.RequireHibernateSupport) && !t.hibernates(), q.AcceleratorCount != nil && val(q.AcceleratorCount.Min) > 0:
+		return false
+	}
+	return len(q.AcceleratorTypes)+len(q.AcceleratorNames)+len(q.AcceleratorManufacturers) == 0
+}
+
+func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFromInstanceRequirementsRequest) (*gen.GetInstanceTypesFromInstanceRequirementsResult, error) {
+	p, err := wire.PageLimits{Min: 1, Max: 1000}.Page(store.Key("GetInstanceTypesFromInstanceRequirements", c.Account, c.Region), 0, in.MaxResults, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, func(t *InstanceType) bool {
+		return slices.Contains(in.ArchitectureTypes, t.Arch) && slices.Contains(in.VirtualizationTypes, "hvm") && t.meets(in.InstanceRequirements)
+	})
+	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: described(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
+		return &gen.InstanceTypeInfoFromInstanceRequirements{InstanceType: &t.Name}
+	})}, nil
+}

@@ -1,0 +1,390 @@
+package ec2
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no IPv6"}, a.runInstances)
+	wire.Check(r, "RunInstances", checkRunInstances)
+	wire.Replay(r, "RunInstances", a.replayRun)
+	wire.TokenScope(r, "RunInstances", zoneOfLaunch)
+	wire.DryRun(r, "RunInstances", a.tryRun)
+}
+
+// zoneOfLaunch is the zone that a request names, itself or by a subnet. A client token counts
+// once in each (EC2 developer guide, "RunInstances idempotency").
+func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
+	if in.Placement != nil && in.Placement.AvailabilityZone != nil {
+		return *in.Placement.AvailabilityZone
+	}
+	subnet := in.SubnetId
+	if len(in.NetworkInterfaces) > 0 {
+		subnet = in.NetworkInterfaces[0].SubnetId
+	}
+	if s, ok := ownedByID(store.Subnets)(c, val(subnet)); ok {
+		return s.Zone
+	}
+	return ""
+}
+
+// launch is one RunInstances, resolved: everything that its instances have in common.
+type launch struct {
+	in           *gen.RunInstancesRequest
+	image        *model.Image
+	instanceType *InstanceType
+	key          *model.KeyPair
+	userData     []byte
+	volumes      []volumeSpec // the root first
+	nics         []nic        // primary first
+	zones        []string
+	tags         map[string]model.Tags
+	metadata     model.MetadataOptions
+	credits      string
+	cpu          model.CPUOptions
+	place        model.Placement
+	profile      *model.InstanceProfile // nil: the guests have no role
+	firmware     []string               // what the guests start by; none is a BIOS
+	spot         *model.SpotRequest     // nil: on demand. Without an id, each instance gets one like it
+	ids          []string               // of the instances, by launch index
+}
+
+// nic is what an interface of the instances is to be: an existing one, or a new one.
+type nic struct {
+	existing *model.Interface
+	subnet   *model.Subnet // nil: the default subnet of the zone that is chosen
+	groups   []string      // empty with subnet nil: the default group
+	names    []string      // groups by name, with subnet nil
+	index    int
+	wanted   wantedAddresses
+	public   *bool // nil: as the subnet says
+	delete   bool
+	text     string
+}
+
+// tryRun looks up all that a launch names. Whether there is room for it is not asked, as
+// EC2 does not either.
+func (a *API) tryRun(c *action.Call, in *gen.RunInstancesRequest) error {
+	l, err := a.resolve(c, in)
+	if err != nil {
+		return err
+	}
+	return a.settleNetwork(l, c, l.zones[0])
+}
+
+func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Reservation, error) {
+	l, err := a.resolve(c, in)
+	if err != nil {
+		return nil, err
+	}
+	// Known before anything is placed: everybody else waits while a launch is worked out.
+	if least := int(val(l.in.MinCount)); least*l.size() > store.MaxUpdate {
+		return nil, store.ErrTooLarge
+	}
+	place, err := a.placeLaunch(c, l)
+	if err != nil {
+		return nil, err
+	}
+	return a.launchAt(c, l, place)
+}
+
+// launchAt makes the instances. Nothing is written before it.
+func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*gen.Reservation, error) {
+	if err := a.settleNetwork(l, c, place.Zone); err != nil {
+		return nil, err
+	}
+	l.ids = ascending(len(place.Assignments))
+	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: owner(c), Created: c.Now()}
+	if err := store.Reservations.Put(c.Tx, res); err != nil {
+		return nil, err
+	}
+	for index, assignment := range place.Assignments {
+		if err := a.launchOne(c, l, res.ID, index, assignment); err != nil {
+			return nil, err
+		}
+	}
+	c.Made = res.ID
+	return a.reservation(c, res.ID), nil
+}
+
+// ascending returns fresh ids of instances in their order, which is that of listings: there
+// the instances of a reservation come by launch index.
+func ascending(n int) []string {
+	out := make([]string, n)
+	for i := range out {
+		out[i] = ids.New(ids.Instance)
+	}
+	slices.Sort(out)
+	return out
+}
+
+// size is what each instance at least adds to the state: its user data, and the tags of all that
+// it has.
+func (l *launch) size() int {
+	n := len(l.userData)
+	for kind, tags := range l.tags {
+		times := 1
+		if kind == "volume" {
+			times = len(l.volumes)
+		}
+		for key, value := range tags {
+			n += times * (len(key) + len(value))
+		}
+	}
+	return n
+}
+
+// replayRun answers a repeated client token with the reservation as it is now, as long as
+// any of it is left.
+func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, error) {
+	for i := range store.Instances.By(c, "reservation", reservation) {
+		if i.Effective() != model.WantTerminated {
+			return a.reservation(c, reservation), nil
+		}
+	}
+	return nil, apierr.New("IdempotentInstanceTerminated", "The client token you have provided is associated with a terminated instance. Please use a different client token.")
+}
+
+// reservation shows a reservation as it is now.
+func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
+	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
+	for i := range store.Instances.By(c, "reservation", reservation) {
+		res.Instances = append(res.Instances, a.toInstance(newInstanceRow(c, i)))
+	}
+	slices.SortFunc(res.Instances, byLaunchIndex)
+	return res
+}
+
+// resolve looks up what a request and its launch template name.
+func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, error) {
+	in, err := a.withTemplate(c, in)
+	if err != nil {
+		return nil, err
+	}
+	if err := refuse(in); err != nil {
+		return nil, err
+	}
+	l := &launch{in: in}
+	if l.image, err = a.launchImage(c, val(in.ImageId)); err != nil {
+		return nil, err
+	}
+	if l.instanceType = a.deps.Types.usual(l.image.Arch); in.InstanceType != nil || l.instanceType == nil {
+		if l.instanceType, err = a.instanceType(in.InstanceType); err != nil {
+			return nil, err
+		}
+	}
+	if l.instanceType.Arch != l.image.Arch {
+		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' of the specified instance type does not match the architecture '%s' of the specified AMI. Specify an instance type and an AMI that have matching architectures, and try again.", l.instanceType.Arch, l.image.Arch)
+	}
+	if l.firmware, err = firmwareOf(l.image, l.instanceType); err != nil {
+		return nil, err
+	}
+	if err := checkFeatures(c, l.instanceType, l.hibernation()); err != nil {
+		return nil, err
+	}
+	if l.cpu, err = changeCPU(c, l.instanceType, model.CPUOptions{}, in.CpuOptions); err != nil {
+		return nil, err
+	}
+	if in.KeyName != nil && *in.KeyName != "" {
+		if l.key = keyPairNamed(c, *in.KeyName); l.key == nil {
+			return nil, noKeyPair(*in.KeyName)
+		}
+	}
+	if l.profile, err = askedProfile(c, c.Account, in.IamInstanceProfile); err != nil {
+		return nil, err
+	}
+	if l.userData, err = userData(in.UserData); err != nil {
+		return nil, err
+	}
+	tagged := []string{"instance", "volume", "network-interface"}
+	if in.InstanceMarketOptions != nil {
+		tagged = append(tagged, spotRequests.name)
+	}
+	if l.tags, err = parseTagSpecs(in.TagSpecifications, tagged...); err != nil {
+		return nil, err
+	}
+	l.tags["instance"] = fromTemplate(l.tags["instance"], in.LaunchTemplate)
+	if l.volumes, err = launchVolumes(c, in.BlockDeviceMappings, l.image); err != nil {
+		return nil, err
+	}
+	if l.credits, err = credits(in.CreditSpecification, l.instanceType); err != nil {
+		return nil, err
+	}
+	l.metadata = a.launchMetadata(c, l.image)
+	if m := in.MetadataOptions; m != nil {
+		l.metadata = withMetadata(l.metadata, m.HttpTokens, m.HttpEndpoint, m.InstanceMetadataTags, m.HttpProtocolIpv6, m.HttpPutResponseHopLimit)
+	}
+	if err := a.resolveNetwork(c, l); err != nil {
+		return nil, err
+	}
+	if l.place, err = a.resolvePlacement(c, l); err != nil {
+		return nil, err
+	}
+	return l, resolveMarket(c, l)
+}
+
+// instanceType returns the type of a name, as RunInstances answers to wrong ones.
+func (a *API) instanceType(name *string) (*InstanceType, error) {
+	if val(name) == "" {
+		return nil, missing("InstanceType")
+	}
+	if t := a.deps.Types.Get(*name); t != nil {
+		return t, nil
+	}
+	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.", clip(*name))
+}
+
+// credits returns the credit option of an instance, empty if its type is not burstable.
+func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error) {
+	switch {
+	case s != nil && s.CpuCredits != nil && !t.Burstable:
+		return "", apierr.New("InvalidParameterCombination", "The specified instance type %s does not support credit specification. Only burstable performance instance types do.", t.Name)
+	case s != nil && s.CpuCredits != nil:
+		return *s.CpuCredits, nil
+	case !t.Burstable:
+		return "", nil
+	case t.family() == "t2":
+		return creditStandard, nil
+	}
+	return creditUnlimited, nil
+}
+
+// placeLaunch decides how many instances there are to be, in which zone, on which
+// hosts. The number is one decision: what hosts and subnet both have room for.
+func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
+	least := int(*l.in.MinCount)
+	most, err := a.affordable(c, l, least, int(*l.in.MaxCount))
+	if err != nil {
+		return scheduler.Placement{}, err
+	}
+	var zones []string
+	for _, z := range l.zones {
+		if l.freeAddresses(c, z) >= least {
+			zones = append(zones, z)
+		}
+	}
+	if len(zones) == 0 {
+		return scheduler.Placement{}, apierr.New("InsufficientFreeAddressesInSubnet", "The specified subnet does not have enough free addresses to satisfy the request.")
+	}
+	var spare map[string]int
+	if l.spot != nil {
+		if spare, err = a.spareRoom(c, l.spot, l.instanceType, zones, least); err != nil {
+			return scheduler.Placement{}, err
+		}
+		zones = slices.Sorted(maps.Keys(spare))
+	}
+	request, err := a.placementRequest(c, l.place, l.instanceType, zones)
+	if err != nil {
+		return scheduler.Placement{}, err
+	}
+	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
+	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
+	near, err := reaching(c, l.volumes)
+	if err != nil {
+		return scheduler.Placement{}, err
+	}
+	request.Hosts = both(request.Hosts, near)
+	place, why := a.placeByFirmware(c, l, request)
+	if l.spot != nil {
+		place.Assignments = place.Assignments[:min(len(place.Assignments), spare[place.Zone])]
+	} else if len(place.Assignments) == 0 {
+		request.Firmware = l.firmware
+		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
+	}
+	if len(place.Assignments) == 0 {
+		return place, noRoom(l.place, l.instanceType.Name, zones, why)
+	}
+	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
+		place.Assignments = place.Assignments[:free]
+	}
+	place.Assignments, err = a.paid(c, l, place.Assignments)
+	return place, err
+}
+
+// noCapacity is EC2's error, which it counts among its own faults. The scheduler's reasons
+// tell how full the hosts are with others' instances, so they are for the log alone.
+func noCapacity(instanceType string, zones []string, why scheduler.Explanation) error {
+	if why.NoFirmware() {
+		return noFirmware(zones)
+	}
+	return apierr.WithStatus(500, "InsufficientInstanceCapacity", "We currently do not have sufficient %s capacity in the Availability Zone you requested (%s).", instanceType, strings.Join(zones, ", ")).Because(why.String())
+}
+
+func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int, assignment scheduler.Assignment) error {
+	now, id := c.Now(), l.ids[index]
+	i := &model.Instance{
+		ID: id, Owned: owner(c), ReservationID: reservation, LaunchIndex: index,
+		ImageID: l.image.ID, Type: l.instanceType.Name, Arch: l.instanceType.Arch, RootDevice: l.image.RootDevice, RootVolume: ids.Beside(ids.Volume, id),
+		UserData: l.userData, Metadata: l.metadata, CreditSpec: l.credits,
+		ShutdownAction: orDefault(l.in.InstanceInitiatedShutdownBehavior, "stop"),
+		NoAPIStop:      val(l.in.DisableApiStop), NoAPITerminate: val(l.in.DisableApiTermination),
+		EBSOptimized: val(l.in.EbsOptimized), Monitoring: l.in.Monitoring != nil && val(l.in.Monitoring.Enabled),
+		ClientToken: val(l.in.ClientToken), LaunchTime: now, Created: now, Tags: l.tags["instance"].Clone(),
+		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
+		Reason:    model.Reason{Code: "pending", Message: "pending"},
+		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
+		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
+	}
+	if l.key != nil {
+		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey
+	}
+	if m := l.in.MaintenanceOptions; m != nil {
+		i.AutoRecovery = val(m.AutoRecovery)
+	}
+	for n := range l.nics {
+		eni, err := l.nics[n].attach(c, i, l.tags["network-interface"])
+		if err != nil {
+			return err
+		}
+		if n == 0 {
+			i.Zone, i.SubnetID, i.VPCID = eni.Zone, eni.Subnet, eni.VPC
+			named(i, eni, store.Subnets.Get(c, eni.Subnet), l.in.PrivateDnsNameOptions)
+		}
+		i.Interfaces = append(i.Interfaces, eni.ID)
+	}
+	if err := a.assignPublic(c, i.Interfaces); err != nil {
+		return err
+	}
+	if err := a.makeVolumes(c, l, i, assignment.Host); err != nil {
+		return err
+	}
+	if err := errors.Join(fulfil(c, l.spot, i), store.Instances.Put(c.Tx, i)); err != nil {
+		return err
+	}
+	return a.begin(c, i, l.instanceType, assignment)
+}
+
+// begin gives an instance its next boot.
+func (a *API) begin(c *action.Call, i *model.Instance, instanceType *InstanceType, at scheduler.Assignment) error {
+	if err := lifecycle.BeginIn(c.Tx, i, instanceType.size(), at); err != nil {
+		return err
+	}
+	return lifecycle.Reclaim(c.Tx, a.deps.Placement, i)
+}
+
+// assignPublic gives interfaces that want one a public address.
+func (a *API) assignPublic(c *action.Call, enis []string) error {
+	for _, id := range enis {
+		err := lifecycle.AssignPublicAddress(c.Tx, a.deps.PublicPool, id)
+		if errors.Is(err, lifecycle.ErrNoPublicAddress) {
+			return apierr.New("InsufficientAddressCapacity", "Not enough public addresses: %v. Launch without a public address, or enlarge the pool.", err)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

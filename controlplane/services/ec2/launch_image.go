@@ -1,0 +1,35 @@
+package ec2
+
+import (
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// byParameter begins an ImageId that names a parameter which has the image's id.
+const byParameter = "resolve:ssm:"
+
+// launchImage returns the image that a launch names, itself or by a parameter.
+func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
+	name, ok := strings.CutPrefix(id, byParameter)
+	if !ok {
+		return getImage(c, id)
+	}
+	if a.deps.Parameter == nil {
+		return nil, apierr.New("UnsupportedOperation", "This cloud has no parameters.")
+	}
+	value, err := a.deps.Parameter(c, name)
+	if refusal := apierr.From(err); err != nil && refusal.Status < 500 {
+		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s", clip(name), refusal.Message)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !ids.Valid(ids.Image, value) {
+		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': its value is not the id of an image.", clip(name))
+	}
+	return getImage(c, value)
+}

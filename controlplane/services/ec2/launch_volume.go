@@ -1,0 +1,285 @@
+package ec2
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// volumeSpec is what a volume of the instances of a launch is to be.
+type volumeSpec struct {
+	device string
+	root   bool
+	shape  model.VolumeShape
+	from   content
+	delete bool // with its instance
+
+	encryption encryption
+}
+
+// rootVolume is the one that an image's instances get unless a launch says otherwise.
+func rootVolume(image *model.Image) volumeSpec {
+	s := volumeSpec{
+		device: image.RootDevice, root: true, delete: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
+		shape: model.VolumeShape{Type: defaultVolumeType, SizeGiB: sizeGiB(image), IOPS: model.GP3IOPS, ThroughputMiB: model.GP3ThroughputMiB},
+	}
+	if image.Root.Device != "" {
+		s.shape, s.delete = image.Root.Shape, image.Root.DeleteOnTermination
+	}
+	return s
+}
+
+// imageVolumes are those that an image's instances get unless a launch says otherwise, the root
+// first.
+func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
+	out := []volumeSpec{rootVolume(image)}
+	for _, d := range image.Devices {
+		s := volumeSpec{device: d.Device, shape: d.Shape, delete: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
+		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil { // whoever's: the image is the caller's to use
+			s.from = content{made.ID, "", made.SizeGiB}
+		} else if d.SnapshotID != "" {
+			var err error
+			if s.from, err = snapshotContent(c, d.SnapshotID); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+// imageDevices reads the volumes besides the root that the instances of a new image are to have.
+func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (out []model.ImageDevice, err error) {
+	if err := checkMappings(all); err != nil {
+		return nil, err
+	}
+	for _, m := range all {
+		if m.Ebs == nil || *m.DeviceName == root {
+			continue
+		}
+		s := volumeSpec{device: *m.DeviceName, shape: model.VolumeShape{Type: oldVolumeType}}
+		if err := s.mapped(c, m.Ebs); err != nil {
+			return nil, err
+		}
+		out = append(out, model.ImageDevice{Device: s.device, Shape: s.shape, SnapshotID: s.from.snapshot, DeleteOnTermination: s.delete, Encrypted: s.encrypts(c), KMSKey: s.encryption.key})
+	}
+	if out != nil && !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	return out, nil
+}
+
+// launchVolumes reads the block device mappings of a launch over those of its image.
+func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.Image) ([]volumeSpec, error) {
+	out, err := imageVolumes(c, image)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range all {
+		at := slices.IndexFunc(out, func(s volumeSpec) bool { return attachmentPoint(s.device) == attachmentPoint(*m.DeviceName) })
+		// Terraform configurations often have no_device = 0 beside a volume, and mean that it is there.
+		omit := m.NoDevice != nil && (m.Ebs == nil || *m.NoDevice != "0" && *m.NoDevice != "false")
+		switch {
+		case at >= 0 && out[at].device != *m.DeviceName:
+			return nil, apierr.New("InvalidBlockDeviceMapping", "The device '%s' is the same as '%s' of the image: use that name.", *m.DeviceName, out[at].device)
+		case omit && at == 0:
+			return nil, apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be left out.", image.RootDevice)
+		case omit && at > 0:
+			out = slices.Delete(out, at, at+1)
+			continue
+		case omit, at < 0 && m.VirtualName != nil:
+			continue // a guest has the instance store of its type whatever is mapped, as on EC2's Nitro types
+		case m.Ebs == nil:
+			return nil, apierr.New("InvalidBlockDeviceMapping", "The mapping of '%s' has no volume.", clip(*m.DeviceName))
+		}
+		s := volumeSpec{device: *m.DeviceName, shape: model.VolumeShape{Type: oldVolumeType}}
+		if at >= 0 {
+			s = out[at]
+		}
+		if err := s.mapped(c, m.Ebs); err != nil {
+			return nil, err
+		}
+		if at >= 0 {
+			out[at] = s
+		} else {
+			out = append(out, s)
+		}
+	}
+	if len(out) > 1 && !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	return out, nil
+}
+
+// mapped changes a volume by what a launch says of it.
+func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
+	invalid := func(format string, args ...any) error {
+		return apierr.New("InvalidBlockDeviceMapping", format, args...)
+	}
+	if id := val(e.SnapshotId); id != "" && id != s.from.snapshot {
+		from, err := snapshotContent(c, id)
+		switch {
+		case err != nil:
+			return err
+		case s.root:
+			return invalid("The snapshot of the root device '%s' cannot be another than the image's, '%s'.", s.device, s.from.snapshot)
+		}
+		s.from, s.shape.SizeGiB = from, from.sizeGiB
+	}
+	size := orDefault(e.VolumeSize, int64(max(s.shape.SizeGiB, s.from.sizeGiB)))
+	kind, rates := orDefault(e.VolumeType, s.shape.Type), shapeRequest{e.Iops, e.Throughput}
+	switch {
+	case size == 0:
+		return invalid("The mapping of '%s' has neither a size nor a snapshot.", s.device)
+	case size < int64(s.from.sizeGiB):
+		return invalid("Volume of size %dGB is smaller than snapshot '%s', expect size >= %dGB", size, s.from.snapshot, s.from.sizeGiB)
+	case s.root && !volumeTypes[kind].boots:
+		return invalid("Volume type %s cannot be used as a boot volume.", kind)
+	}
+	if kind == s.shape.Type && s.shape.IOPS > 0 { // the image's rates
+		rates.iops = orElse(rates.iops, s.shape.IOPS)
+		if volumeTypes[kind].throughput {
+			rates.throughput = orElse(rates.throughput, s.shape.ThroughputMiB)
+		}
+	}
+	s.delete = orDefault(e.DeleteOnTermination, s.delete)
+	if e.Encrypted != nil {
+		s.encryption = encryptionOf(e.Encrypted, e.KmsKeyId)
+	}
+	s.shape, err = shapeOf(kind, size, rates)
+	return err
+}
+
+func orElse(p *int64, n int) *int64 {
+	if p != nil {
+		return p
+	}
+	return new(int64(n))
+}
+
+// checkMappings looks at what block device mappings say by themselves.
+func checkMappings(all []*gen.BlockDeviceMapping) error {
+	seen := map[string]bool{}
+	for _, m := range all {
+		if m == nil || val(m.DeviceName) == "" {
+			return missing("BlockDeviceMapping.DeviceName")
+		}
+		if at := attachmentPoint(*m.DeviceName); seen[at] {
+			return apierr.New("InvalidBlockDeviceMapping", "The device '%s' is used in more than one block-device mapping", clip(*m.DeviceName))
+		} else {
+			seen[at] = true
+		}
+		if name := val(m.VirtualName); name != "" && !strings.HasPrefix(name, "ephemeral") {
+			return apierr.New("InvalidBlockDeviceMapping", "Invalid virtual name '%s'. Expecting ephemeral0 and so on.", clip(name))
+		}
+		if err := checkMappedVolume(*m.DeviceName, m.Ebs); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func checkMappedVolume(device string, e *gen.EbsBlockDevice) error {
+	if e == nil {
+		return nil
+	}
+	if !deviceNames.MatchString(device) {
+		return apierr.New("InvalidBlockDeviceMapping", "Invalid device name %s", clip(device))
+	}
+	if err := oneOf("volumeType", e.VolumeType, "standard", "io1", "io2", "gp2", "sc1", "st1", "gp3"); err != nil {
+		return err
+	}
+	if e.VolumeSize != nil && *e.VolumeSize < 1 {
+		return apierr.New("InvalidParameterValue", "Value (%d) for parameter volumeSize is invalid. Expecting a value greater than 0.", *e.VolumeSize)
+	}
+	if e.OutpostArn != nil {
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts.")
+	}
+	return checkEncryption(e.Encrypted, e.KmsKeyId)
+}
+
+// encrypts reports whether the volume is to be encrypted.
+func (s *volumeSpec) encrypts(c *action.Call) bool {
+	return s.encryption.encrypts(c, store.Snapshots.Get(c, s.from.snapshot))
+}
+
+// makeVolumes makes the volumes of a new instance on its host.
+func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host string) error {
+	for _, s := range l.volumes {
+		v := model.Volume{
+			ID: ids.Beside(ids.Volume, i.ID), Owned: i.Owned, Zone: i.Zone, Host: host, ImageDigest: s.from.digest, SnapshotID: s.from.snapshot,
+			Instance: i.ID, Device: s.device, DeleteOnTermination: s.delete, Tags: l.tags["volume"].Clone(),
+		}
+		if s.root {
+			v.ID = i.RootVolume
+		}
+		setShape(&v, s.shape)
+		of := store.Snapshots.Get(c, s.from.snapshot)
+		k, err := a.under(c, s.encryption, of, false)
+		if err != nil {
+			return err
+		}
+		if v.DataKey, err = a.dataKey(c, k, of); err != nil {
+			return err
+		}
+		if k != nil {
+			v.KMSKey = k.ARN()
+		}
+		if err := lifecycle.LaunchVolume(c.Tx, v, s.root); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// disks is how many disks besides the root a host must be able to give a guest. Programs that give none do not encrypt
+// the root either.
+func (l *launch) disks(c *action.Call) int {
+	if slices.ContainsFunc(l.volumes, func(s volumeSpec) bool { return s.encrypts(c) }) {
+		return max(1, len(l.volumes)-1)
+	}
+	return len(l.volumes) - 1
+}
+
+// diskMiB is by how much the disks of each instance can grow.
+func (l *launch) diskMiB() (mib int) {
+	for _, s := range l.volumes {
+		mib += s.shape.SizeGiB << 10
+	}
+	return mib + l.instanceType.Store.MiB()
+}
+
+// reaching returns the hosts that have the snapshots in reach which a launch's volumes begin as; nil is any host.
+func reaching(c *action.Call, volumes []volumeSpec) (hosts []string, err error) {
+	var of []*model.Snapshot
+	for _, v := range volumes {
+		if s := store.Snapshots.Get(c, v.from.snapshot); s != nil && v.from.digest == "" {
+			of = append(of, s)
+		}
+	}
+	if len(of) == 0 {
+		return nil, nil
+	}
+	all := true
+	for h := range store.Hosts.List(c) {
+		if slices.ContainsFunc(of, func(s *model.Snapshot) bool { return s.Repository != h.Repository }) {
+			all = false
+		} else {
+			hosts = append(hosts, h.ID)
+		}
+	}
+	switch {
+	case hosts == nil:
+		return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "No host reaches the snapshot '%s' now.", of[0].ID).Because("none has its repository: see --snapshots")
+	case all:
+		return nil, nil
+	}
+	return hosts, nil
+}

@@ -1,0 +1,240 @@
+package ec2
+
+import (
+	"regexp"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// The versions that a template always has, by other names than their numbers.
+const (
+	latestVersion  = "$Latest"
+	defaultVersion = "$Default"
+)
+
+func (a *API) registerLaunchTemplates(r *wire.Registry[*action.Call]) {
+	spec := func(name string, mutates bool) wire.Spec {
+		return wire.Spec{Name: name, Resource: "launch-template", Mutates: mutates}
+	}
+	wire.Handle(r, spec("CreateLaunchTemplate", true), a.createLaunchTemplate)
+	wire.Check(r, "CreateLaunchTemplate", checkCreateLaunchTemplate)
+	wire.Handle(r, spec("CreateLaunchTemplateVersion", true), a.createLaunchTemplateVersion)
+	wire.Check(r, "CreateLaunchTemplateVersion", func(in *gen.CreateLaunchTemplateVersionRequest) error {
+		return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
+	})
+	wire.Handle(r, spec("DescribeLaunchTemplates", false), a.describeLaunchTemplates)
+	wire.Handle(r, spec("DescribeLaunchTemplateVersions", false), a.describeLaunchTemplateVersions)
+	wire.Handle(r, spec("ModifyLaunchTemplate", true), a.modifyLaunchTemplate)
+	wire.Handle(r, spec("DeleteLaunchTemplate", true), a.deleteLaunchTemplate)
+	wire.Handle(r, spec("DeleteLaunchTemplateVersions", true), a.deleteLaunchTemplateVersions)
+	wire.Handle(r, wire.Spec{Name: "GetLaunchTemplateData", Resource: "instance"}, a.getLaunchTemplateData)
+}
+
+var launchTemplates = resource[model.LaunchTemplate, *model.LaunchTemplate]{
+	name: "launch-template", kind: launchTemplateKind, table: store.LaunchTemplates,
+	id: func(t *model.LaunchTemplate) string { return t.ID }, tags: func(t *model.LaunchTemplate) *model.Tags { return &t.Tags },
+}
+
+var templateListing = launchTemplates.listing("DescribeLaunchTemplates",
+	wire.FilterTable[*model.LaunchTemplate]{
+		Fields: map[string]func(*model.LaunchTemplate) []string{
+			"create-time":          func(t *model.LaunchTemplate) []string { return timeStr(t.Created) },
+			"launch-template-name": func(t *model.LaunchTemplate) []string { return stringValue(t.Name) },
+		},
+		Tags: func(t *model.LaunchTemplate) map[string]string { return t.Tags },
+	},
+	wire.PageLimits{Min: 1, Max: 200})
+
+func noTemplateNamed(name string) error {
+	return apierr.New("InvalidLaunchTemplateName.NotFoundException", "The specified launch template, with template name %s, does not exist.", clip(name))
+}
+
+// templateNamed returns the caller's template of a name, or nil.
+func templateNamed(c *action.Call, name string) *model.LaunchTemplate {
+	return store.LaunchTemplates.First(c, "name", store.Key(c.Account, c.Region, name))
+}
+
+// findTemplate returns the template that a request names by its id or by its name.
+func findTemplate(c *action.Call, id, name *string) (*model.LaunchTemplate, error) {
+	switch {
+	case id != nil && name != nil:
+		return nil, apierr.New("InvalidParameterCombination", "Specify either the launch template ID or the launch template name, not both.")
+	case id != nil:
+		return launchTemplates.require(c, id)
+	case name != nil:
+		if t := templateNamed(c, *name); t != nil {
+			return t, nil
+		}
+		return nil, noTemplateNamed(*name)
+	}
+	return nil, apierr.New("MissingParameter", "Either the launch template ID or the launch template name must be specified.")
+}
+
+// findVersion returns a version by its number, $Latest or $Default, which is what none says.
+func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.LaunchTemplateVersion, error) {
+	number := t.Default
+	switch name := val(said); name {
+	case "", defaultVersion:
+	case latestVersion:
+		number = t.Latest
+	default:
+		var err error
+		if number, err = strconv.ParseInt(name, 10, 64); err != nil || number < 1 {
+			return nil, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number, %s or %s.", clip(name), latestVersion, defaultVersion)
+		}
+	}
+	if v := store.LaunchTemplateVersions.Get(c, store.TemplateVersion(t.ID, number)); v != nil {
+		return v, nil
+	}
+	return nil, apierr.New("InvalidLaunchTemplateId.VersionNotFound", "Could not find the specified version %d for the launch template with ID %s.", number, t.ID)
+}
+
+// templateName is EC2's rule.
+var templateName = regexp.MustCompile(`^[a-zA-Z0-9().\-/_]{3,128}$`)
+
+func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {
+	if !templateName.MatchString(val(in.LaunchTemplateName)) {
+		return apierr.New("InvalidLaunchTemplateName.MalformedException", "A launch template name must be between 3 and 128 characters, and may contain letters, numbers, and the following characters: - ( ) . / _.")
+	}
+	if _, err := parseTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
+		return err
+	}
+	return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
+}
+
+func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateRequest) (*gen.CreateLaunchTemplateResult, error) {
+	if templateNamed(c, *in.LaunchTemplateName) != nil {
+		return nil, apierr.New("InvalidLaunchTemplateName.AlreadyExistsException", "Launch template name already in use.")
+	}
+	if err := a.within(c, quotaTemplates, count(ownedRows(store.LaunchTemplates)(c), nil), 1); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "launch-template")
+	if err != nil {
+		return nil, err
+	}
+	t := &model.LaunchTemplate{
+		ID: ids.New(ids.LaunchTemplate), Owned: owner(c), Name: *in.LaunchTemplateName, Default: 1,
+		Created: c.Now(), By: c.Actor, Tags: tags["launch-template"].Clone(),
+	}
+	c.Made = t.ID
+	if _, err := putVersion(c, t, val(in.VersionDescription), in.LaunchTemplateData); err != nil {
+		return nil, err
+	}
+	return &gen.CreateLaunchTemplateResult{LaunchTemplate: toLaunchTemplate(t)}, nil
+}
+
+// putVersion adds a version to a template, and writes both.
+func putVersion(c *action.Call, t *model.LaunchTemplate, description string, data *gen.RequestLaunchTemplateData) (*model.LaunchTemplateVersion, error) {
+	if data.CpuOptions != nil && data.CpuOptions.NestedVirtualization != nil && !c.Knows(6) { // older servers would ignore it
+		return nil, store.ErrUpgrading
+	}
+	parameters, err := packParameters(data)
+	if err != nil {
+		return nil, err
+	}
+	t.Made++
+	t.Latest = t.Made
+	v := &model.LaunchTemplateVersion{
+		ID: store.TemplateVersion(t.ID, t.Made), Template: t.ID, Number: t.Made, Description: description,
+		Parameters: parameters, Created: c.Now(), By: c.Actor,
+	}
+	if err := store.LaunchTemplateVersions.Put(c.Tx, v); err != nil {
+		return nil, err
+	}
+	return v, store.LaunchTemplates.Put(c.Tx, t)
+}
+
+func (a *API) createLaunchTemplateVersion(c *action.Call, in *gen.CreateLaunchTemplateVersionRequest) (*gen.CreateLaunchTemplateVersionResult, error) {
+	t, err := findTemplate(c, in.LaunchTemplateId, in.LaunchTemplateName)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.within(c, quotaVersions, count(store.LaunchTemplateVersions.By(c, "template", t.ID), nil), 1); err != nil {
+		return nil, err
+	}
+	data := in.LaunchTemplateData
+	if in.SourceVersion != nil {
+		source, err := findVersion(c, t, in.SourceVersion)
+		if err != nil {
+			return nil, err
+		}
+		old := new(gen.RequestLaunchTemplateData)
+		if err := unpackParameters(source, old); err != nil {
+			return nil, err
+		}
+		overlay(old, data)
+		data = old
+	}
+	next := *t
+	v, err := putVersion(c, &next, val(in.VersionDescription), data)
+	if err != nil {
+		return nil, err
+	}
+	out, err := a.toVersion(c, &next, v, val(in.ResolveAlias))
+	return &gen.CreateLaunchTemplateVersionResult{LaunchTemplateVersion: out}, err
+}
+
+func (a *API) describeLaunchTemplates(c *action.Call, in *gen.DescribeLaunchTemplatesRequest) (*gen.DescribeLaunchTemplatesResult, error) {
+	wanted := in.LaunchTemplateIds
+	for _, name := range in.LaunchTemplateNames {
+		t := templateNamed(c, name)
+		if t == nil {
+			return nil, noTemplateNamed(name)
+		}
+		wanted = append(wanted, t.ID)
+	}
+	rows, next, err := templateListing.page(c, selection{wanted, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeLaunchTemplatesResult{LaunchTemplates: described(rows, toLaunchTemplate), NextToken: next}, nil
+}
+
+func toLaunchTemplate(t *model.LaunchTemplate) *gen.LaunchTemplate {
+	return &gen.LaunchTemplate{
+		LaunchTemplateId: &t.ID, LaunchTemplateName: &t.Name, CreateTime: &t.Created, CreatedBy: &t.By,
+		DefaultVersionNumber: &t.Default, LatestVersionNumber: &t.Latest, Tags: toTags(t.Tags),
+	}
+}
+
+func (a *API) modifyLaunchTemplate(c *action.Call, in *gen.ModifyLaunchTemplateRequest) (*gen.ModifyLaunchTemplateResult, error) {
+	t, err := findTemplate(c, in.LaunchTemplateId, in.LaunchTemplateName)
+	if err != nil {
+		return nil, err
+	}
+	if in.DefaultVersion == nil {
+		return nil, missing("SetDefaultVersion")
+	}
+	v, err := findVersion(c, t, in.DefaultVersion)
+	if err != nil {
+		return nil, err
+	}
+	next := *t
+	next.Default = v.Number
+	return &gen.ModifyLaunchTemplateResult{LaunchTemplate: toLaunchTemplate(&next)}, store.LaunchTemplates.Put(c.Tx, &next)
+}
+
+func (a *API) deleteLaunchTemplate(c *action.Call, in *gen.DeleteLaunchTemplateRequest) (*gen.DeleteLaunchTemplateResult, error) {
+	t, err := findTemplate(c, in.LaunchTemplateId, in.LaunchTemplateName)
+	if err != nil {
+		return nil, err
+	}
+	var versions []string
+	for v := range store.LaunchTemplateVersions.By(c, "template", t.ID) {
+		versions = append(versions, v.ID)
+	}
+	for _, id := range versions {
+		if err := store.LaunchTemplateVersions.Delete(c.Tx, id); err != nil {
+			return nil, err
+		}
+	}
+	return &gen.DeleteLaunchTemplateResult{LaunchTemplate: toLaunchTemplate(t)}, store.LaunchTemplates.Delete(c.Tx, t.ID)
+}

@@ -1,0 +1,220 @@
+package ec2
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// A version's parameters are kept as JSON by the names of the API's members. The API has one
+// structure for who writes them, one for who reads them and one for RunInstances, whose members
+// have the same names except those in withTemplate: so each is read from the same bytes.
+
+// packParameters leaves out what was not given.
+func packParameters(data *gen.RequestLaunchTemplateData) ([]byte, error) {
+	all, err := json.Marshal(data)
+	if err != nil {
+		return nil, err
+	}
+	d := json.NewDecoder(bytes.NewReader(all))
+	d.UseNumber()
+	var tree any
+	if err := d.Decode(&tree); err != nil {
+		return nil, err
+	}
+	return json.Marshal(given(tree))
+}
+
+// given drops the members that are null.
+func given(tree any) any {
+	switch t := tree.(type) {
+	case map[string]any:
+		for k, v := range t {
+			if v == nil {
+				delete(t, k)
+			} else {
+				t[k] = given(v)
+			}
+		}
+	case []any:
+		for i := range t {
+			t[i] = given(t[i])
+		}
+	}
+	return tree
+}
+
+func unpackParameters(v *model.LaunchTemplateVersion, into any) error {
+	if err := json.Unmarshal(v.Parameters, into); err != nil {
+		return fmt.Errorf("version %d of launch template %s: %w", v.Number, v.Template, err)
+	}
+	return nil
+}
+
+// overlay sets each member of a structure that another one of its type has.
+func overlay[T any](under, over *T) {
+	u, o := reflect.ValueOf(under).Elem(), reflect.ValueOf(over).Elem()
+	for i := range o.NumField() {
+		if !o.Field(i).IsZero() {
+			u.Field(i).Set(o.Field(i))
+		}
+	}
+}
+
+// checkTemplate holds against their rules what is wrong in every launch. All else may be mended
+// by the launch, and is looked at there.
+func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) error {
+	if len(val(description)) > 255 {
+		return apierr.New("InvalidParameterValue", "The version description is longer than 255 characters.")
+	}
+	if data == nil {
+		return missing("LaunchTemplateData")
+	}
+	if data.InstanceRequirements != nil && data.InstanceType != nil {
+		return apierr.New("InvalidParameterCombination", "Specify either an instance type or instance requirements, not both.")
+	}
+	if _, err := userData(data.UserData); err != nil {
+		return err
+	}
+	for _, s := range data.TagSpecifications {
+		if err := oneOf("resourceType", s.ResourceType, "instance", "volume", "network-interface", "spot-instances-request", "elastic-gpu"); err != nil {
+			return err
+		}
+		if err := checkTags(s.Tags); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// withTemplate is a request with what its launch template says besides. What the request has itself
+// counts, each parameter as a whole.
+func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.RunInstancesRequest, error) {
+	if in.LaunchTemplate == nil {
+		return in, nil
+	}
+	t, err := findTemplate(c, in.LaunchTemplate.LaunchTemplateId, in.LaunchTemplate.LaunchTemplateName)
+	if err != nil {
+		return nil, err
+	}
+	v, err := findVersion(c, t, in.LaunchTemplate.Version)
+	if err != nil {
+		return nil, err
+	}
+	out := new(gen.RunInstancesRequest)
+	if err := unpackParameters(v, out); err != nil {
+		return nil, err
+	}
+	var others struct { // what RunInstances has under another name, or not at all
+		ElasticGpuSpecifications []*gen.ElasticGpuSpecification
+		InstanceRequirements     *gen.InstanceRequirementsRequest
+	}
+	if err := unpackParameters(v, &others); err != nil {
+		return nil, err
+	}
+	out.ElasticGpuSpecification = others.ElasticGpuSpecifications
+	if others.InstanceRequirements != nil && in.InstanceType == nil {
+		return nil, apierr.New("InvalidParameterCombination", "The launch template has instance requirements, which RunInstances does not take. Name an instance type.")
+	}
+	if len(in.SecurityGroupIds)+len(in.SecurityGroups) > 0 { // two ways to say the same
+		out.SecurityGroupIds, out.SecurityGroups = nil, nil
+	}
+	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
+		return val(s.ResourceType) == spotRequests.name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || val(s.ResourceType) == "elastic-gpu" // there will be none
+	})
+	overlay(out, in)
+	out.LaunchTemplate = nil
+	if err := checkRunInstances(out); err != nil {
+		return nil, err
+	}
+	out.LaunchTemplate = &gen.LaunchTemplateSpecification{LaunchTemplateId: &t.ID, Version: new(strconv.FormatInt(v.Number, 10))}
+	return out, nil
+}
+
+// The tags by which an instance says what it was launched from.
+const (
+	templateTag        = "aws:ec2launchtemplate:id"
+	templateVersionTag = "aws:ec2launchtemplate:version"
+)
+
+// fromTemplate adds these tags to those of an instance.
+func fromTemplate(tags model.Tags, from *gen.LaunchTemplateSpecification) model.Tags {
+	if from == nil {
+		return tags
+	}
+	out := tags.Clone()
+	out[templateTag], out[templateVersionTag] = *from.LaunchTemplateId, *from.Version
+	return out
+}
+
+// getLaunchTemplateData makes of an instance what a template for others like it would have.
+func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDataRequest) (*gen.GetLaunchTemplateDataResult, error) {
+	i, err := getInstance(c, in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	shown := a.toInstance(i)
+	out := &gen.ResponseLaunchTemplateData{
+		ImageId: &i.ImageID, InstanceType: &i.Type, KeyName: str(i.KeyName), EbsOptimized: &i.EBSOptimized,
+		Monitoring: &gen.LaunchTemplatesMonitoring{Enabled: &i.Monitoring}, DisableApiTermination: &i.NoAPITerminate, DisableApiStop: &i.NoAPIStop,
+		InstanceInitiatedShutdownBehavior: &i.ShutdownAction,
+		MetadataOptions: &gen.LaunchTemplateInstanceMetadataOptions{
+			HttpTokens: &i.Metadata.HTTPTokens, HttpEndpoint: &i.Metadata.HTTPEndpoint, HttpPutResponseHopLimit: new(int64(i.Metadata.HopLimit)),
+			HttpProtocolIpv6: &i.Metadata.HTTPIPv6, InstanceMetadataTags: &i.Metadata.InstanceTags,
+		},
+	}
+	if len(i.UserData) > 0 {
+		out.UserData = new(base64.StdEncoding.EncodeToString(i.UserData))
+	}
+	if i.CreditSpec != "" {
+		out.CreditSpecification = &gen.CreditSpecification{CpuCredits: &i.CreditSpec}
+	}
+	if p := shown.Placement; p != nil {
+		out.Placement = &gen.LaunchTemplatePlacement{AvailabilityZone: p.AvailabilityZone, GroupName: p.GroupName, Tenancy: p.Tenancy}
+	}
+	for v := range i.volumes() {
+		iops, throughput := v.Rates()
+		out.BlockDeviceMappings = append(out.BlockDeviceMappings, &gen.LaunchTemplateBlockDeviceMapping{DeviceName: &v.Device, Ebs: &gen.LaunchTemplateEbsBlockDevice{
+			Encrypted: new(v.KMSKey != ""), KmsKeyId: str(v.KMSKey), DeleteOnTermination: &v.DeleteOnTermination, VolumeSize: new(int64(v.SizeGiB)), VolumeType: &v.Type,
+			SnapshotId: str(v.SnapshotID), Iops: rate(iops), Throughput: rate(throughput),
+		}})
+	}
+	for _, n := range shown.NetworkInterfaces {
+		spec := &gen.LaunchTemplateInstanceNetworkInterfaceSpecification{
+			DeviceIndex: n.Attachment.DeviceIndex, DeleteOnTermination: n.Attachment.DeleteOnTermination, Description: n.Description,
+			SubnetId: n.SubnetId, InterfaceType: n.InterfaceType, NetworkCardIndex: n.Attachment.NetworkCardIndex,
+		}
+		if *n.Attachment.DeviceIndex == 0 && len(shown.NetworkInterfaces) == 1 {
+			spec.AssociatePublicIpAddress = new(n.Association != nil)
+		}
+		for _, g := range n.Groups {
+			spec.Groups = append(spec.Groups, *g.GroupId)
+		}
+		out.NetworkInterfaces = append(out.NetworkInterfaces, spec)
+	}
+	if tags := userTagsOf(i.Tags); len(tags) > 0 {
+		out.TagSpecifications = []*gen.LaunchTemplateTagSpecification{{ResourceType: new("instance"), Tags: toTags(tags)}}
+	}
+	return &gen.GetLaunchTemplateDataResult{LaunchTemplateData: out}, nil
+}
+
+// userTagsOf are the tags that a user may set.
+func userTagsOf(all model.Tags) model.Tags {
+	out := all.Clone()
+	for k := range all {
+		if isReserved(k) {
+			delete(out, k)
+		}
+	}
+	return out
+}

@@ -1,0 +1,186 @@
+package ec2
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"iter"
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Market is the control loop of Spot requests and fleets. Its keys are their ids, and the names of regions that have requests.
+type Market struct{ api *API }
+
+// NewMarket returns one that launches as the actions with the same Deps do.
+func NewMarket(deps Deps) Market {
+	if deps.Types == nil {
+		deps.Types = StandardTypes()
+	}
+	return Market{&API{deps: deps}}
+}
+
+const (
+	// marketEvery is how often room and prices are looked at, and what found no room tries again.
+	marketEvery = 10 * time.Second
+	// endedShown is how long requests and fleets are shown after their end.
+	endedShown = 4 * time.Hour
+)
+
+// Keys yields all.
+func (m Market) Keys(v store.View) iter.Seq[string] {
+	keys := map[string]bool{}
+	for r := range store.SpotRequests.List(v) {
+		keys[r.ID], keys[r.Region] = true, true
+	}
+	for f := range store.Fleets.List(v) {
+		keys[f.ID] = true
+	}
+	for f := range store.SpotFleets.List(v) {
+		keys[f.ID] = true
+	}
+	return maps.Keys(keys)
+}
+
+// Hint passes on the keys that a written row concerns.
+func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
+	_, r, _ := store.SpotRequests.In(w)
+	_, f, _ := store.Fleets.In(w)
+	if f == nil {
+		_, f, _ = store.SpotFleets.In(w)
+	}
+	switch _, i, _ := store.Instances.In(w); {
+	case r != nil:
+		hint(r.ID)
+		hint(r.Region)
+	case f != nil:
+		hint(f.ID)
+	case i != nil:
+		for _, key := range []string{i.Spot.Request, i.Tags[fleetTags[false]], i.Tags[fleetTags[true]]} {
+			if key != "" {
+				hint(key)
+			}
+		}
+	}
+}
+
+// Do does what is due of a key. A launch that is refused is undone, and noted afterwards.
+func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (again time.Duration, err error) {
+	meta := store.Meta{Action: "SpotMarket", Actor: "spot.amazonaws.com"}
+	err = db.Update(ctx, meta, func(tx *store.Tx) (err error) {
+		as := func(o model.Owned) *action.Call {
+			return &action.Call{Tx: tx, Context: ctx, Account: o.Account, Region: o.Region, Actor: meta.Actor, Identity: action.Identity{Account: o.Account, Region: o.Region, Service: "ec2", User: "root", Secure: true}}
+		}
+		if r := store.SpotRequests.Get(tx, key); r != nil {
+			again, err = m.api.reconcileRequest(as(r.Owned), new(*r))
+		} else if f := fleetTable(key).Get(tx, key); f != nil {
+			again, err = m.api.reconcileFleet(as(f.Owned), new(*f))
+		} else if store.SpotRequests.Has(tx, "region", key) {
+			again, err = marketEvery, m.api.reconcileZones(as(model.Owned{Region: key}))
+		}
+		return err
+	})
+	if refusal, ok := errors.AsType[*apierr.Error](err); ok {
+		return marketEvery, db.Update(ctx, meta, func(tx *store.Tx) error { return noteRefusal(tx, key, refusal) })
+	}
+	return again, err
+}
+
+func noteRefusal(tx *store.Tx, key string, e *apierr.Error) error {
+	if f := val(fleetTable(key).Get(tx, key)); f.ID != "" && f.Failure.Code != e.Code {
+		f.Failure = model.Reason{Code: e.Code, Message: e.Message}
+		return fleetTable(key).Put(tx, &f)
+	}
+	if r := val(store.SpotRequests.Get(tx, key)); r.State == model.SpotOpen {
+		code := map[string]string{"SpotMaxPriceTooLow": "price-too-low", "InsufficientInstanceCapacity": "capacity-not-available"}[e.Code]
+		return setSpotStatus(tx, &r, r.State, cmp.Or(code, "constraint-not-fulfillable"), e.Message)
+	}
+	return nil
+}
+
+// reconcileZones keeps the reserve of each zone free, and its price up to date.
+func (a *API) reconcileZones(c *action.Call) error {
+	var errs []error
+	for _, zone := range a.zonesOf(c.Region) {
+		room, reserve := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone), float64(a.deps.Placement.SpotReserve)
+		errs = append(errs, notePrice(c.Tx, zone, room.Price()))
+		for _, b := range room.Lent {
+			if r := store.SpotRequests.Get(c, store.Instances.Get(c, b.Instance).Spot.Request); !pays(r, a.spotPrice(c, zone, lifecycle.Size{VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB})) {
+				errs = append(errs, lifecycle.GiveNotice(c.Tx, b.Instance, lifecycle.SpotByPrice))
+			}
+		}
+		room = lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone)
+		for _, b := range room.Over(1.5 * reserve) {
+			errs = append(errs, lifecycle.Warn(c.Tx, b.Instance))
+		}
+		for _, b := range room.Over(reserve) {
+			errs = append(errs, lifecycle.GiveNotice(c.Tx, b.Instance, lifecycle.SpotNoCapacity))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// reconcileRequest takes one step, and returns when to look again. What it writes brings the next look by itself.
+func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Duration, error) {
+	i, ended := store.Instances.Get(c, r.Instance), r.State == model.SpotClosed || r.State == model.SpotCancelled
+	status := func(state, code string) error { // one that has ended stays so
+		return setSpotStatus(c.Tx, r, map[bool]string{true: r.State, false: state}[ended], code, "")
+	}
+	why, left := cmp.Or(val(i).Spot.Why, "by-user"), func(t time.Time) time.Duration { return max(0, t.Sub(c.Now())) }
+	switch {
+	case !ended && !r.Until.IsZero() && left(r.Until) == 0:
+		return 0, cancelSpot(c.Tx, r, "schedule-expired")
+	case r.State == model.SpotOpen && left(r.From) > 0:
+		return left(r.From), status(r.State, "not-scheduled-yet")
+	case r.State == model.SpotOpen:
+		return 0, a.launchRequest(c, r)
+	case i == nil || i.Effective() == model.WantTerminated:
+		switch {
+		case r.Persistent && !ended: // not at once: its image may be broken
+			if wait := left(val(i).Created.Add(time.Minute)); wait > 0 {
+				return wait, status(r.State, "instance-terminated-"+why)
+			}
+			r.Instance = ""
+			return 0, status(model.SpotOpen, "pending-evaluation")
+		case r.Instance != "" && !strings.HasPrefix(r.Code, "instance-terminated"):
+			return 0, status(model.SpotClosed, "instance-terminated-"+why)
+		case left(r.Updated.Add(endedShown)) == 0:
+			return 0, store.SpotRequests.Delete(c.Tx, r.ID)
+		}
+		return left(r.Updated.Add(endedShown)), nil
+	case i.Effective() == model.WantStopped:
+		interrupted := !ended && strings.HasPrefix(i.Reason.Code, "Server.Spot")
+		if interrupted && r.State == model.SpotDisabled && lifecycle.State(c, i) == model.StateStopped {
+			return 0, a.start(c, i)
+		}
+		return map[bool]time.Duration{true: marketEvery, false: left(r.Until)}[interrupted], status(model.SpotDisabled, "instance-stopped-"+why)
+	case i.Spot.Ends.IsZero():
+		return left(r.Until), nil
+	case left(i.Spot.Ends) > 0:
+		return left(i.Spot.Ends), status(r.State, map[string]string{"stop": "marked-for-stop", "terminate": "marked-for-termination"}[r.Action])
+	}
+	return 0, lifecycle.Interrupt(c.Tx, i)
+}
+
+func (a *API) launchRequest(c *action.Call, r *model.SpotRequest) error {
+	in := unpacked[gen.RunInstancesRequest](r.Launch)
+	in.MinCount, in.MaxCount, in.LaunchTemplate = new(int64(1)), new(int64(1)), nil // it has what the template said
+	l, err := a.resolveLater(c, in)
+	if err != nil {
+		return err
+	}
+	l.spot = r
+	place, err := a.placeLaunch(c, l)
+	if err == nil {
+		_, err = a.launchAt(c, l, place)
+	}
+	return err
+}

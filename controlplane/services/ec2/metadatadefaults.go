@@ -1,0 +1,106 @@
+package ec2
+
+import (
+	"cmp"
+	"maps"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const noPreference = "no-preference"
+
+func (a *API) registerMetadataDefaults(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "GetInstanceMetadataDefaults", Resource: "account"}, a.getMetadataDefaults)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMetadataDefaults", Mutates: true, Resource: "account"}, a.modifyMetadataDefaults)
+	wire.Check(r, "ModifyInstanceMetadataDefaults", checkMetadataDefaults)
+}
+
+// launchMetadata returns the options of the metadata service for an instance whose launch
+// says nothing of them. What the account prefers comes before what the image is marked for,
+// as on EC2, and both before the operator's.
+func (a *API) launchMetadata(c *action.Call, image *model.Image) model.MetadataOptions {
+	o := model.MetadataOptions{HTTPTokens: "optional", HopLimit: 1, HTTPEndpoint: "enabled", InstanceTags: "disabled", HTTPIPv6: "disabled"}
+	if a.deps.RequireTokens || image.IMDSSupport == "v2.0" {
+		o.HTTPTokens, o.HopLimit = "required", 2
+	}
+	d := metadataDefaults(c)
+	o.HTTPTokens, o.HopLimit = cmp.Or(d.HTTPTokens, o.HTTPTokens), cmp.Or(d.HopLimit, o.HopLimit)
+	o.HTTPEndpoint, o.InstanceTags = cmp.Or(d.HTTPEndpoint, o.HTTPEndpoint), cmp.Or(d.InstanceTags, o.InstanceTags)
+	return o
+}
+
+// metadataDefaults are what the caller's account prefers in the region.
+func metadataDefaults(c *action.Call) model.MetadataDefaults {
+	if account := store.Accounts.Get(c, c.Account); account != nil {
+		return account.Metadata[c.Region]
+	}
+	return model.MetadataDefaults{}
+}
+
+func (a *API) getMetadataDefaults(c *action.Call, _ *gen.GetInstanceMetadataDefaultsRequest) (*gen.GetInstanceMetadataDefaultsResult, error) {
+	d, out := metadataDefaults(c), &gen.InstanceMetadataDefaultsResponse{}
+	for _, s := range []struct {
+		have string
+		to   **string
+	}{{d.HTTPTokens, &out.HttpTokens}, {d.HTTPEndpoint, &out.HttpEndpoint}, {d.InstanceTags, &out.InstanceMetadataTags}} {
+		if s.have != "" {
+			*s.to = &s.have
+		}
+	}
+	if d.HopLimit != 0 {
+		out.HttpPutResponseHopLimit = new(int64(d.HopLimit))
+	}
+	return &gen.GetInstanceMetadataDefaultsResult{AccountLevel: out}, nil
+}
+
+func checkMetadataDefaults(in *gen.ModifyInstanceMetadataDefaultsRequest) error {
+	if err := oneOf("httpTokens", in.HttpTokens, "optional", "required", noPreference); err != nil {
+		return err
+	}
+	if err := oneOf("httpEndpoint", in.HttpEndpoint, "enabled", "disabled", noPreference); err != nil {
+		return err
+	}
+	if err := oneOf("instanceMetadataTags", in.InstanceMetadataTags, "enabled", "disabled", noPreference); err != nil {
+		return err
+	}
+	if hops := in.HttpPutResponseHopLimit; hops != nil && *hops != -1 && (*hops < 1 || *hops > 64) {
+		return apierr.New("InvalidParameterValue", "Value (%d) for parameter httpPutResponseHopLimit is invalid. Expecting 1 to 64, or -1 for no preference.", *hops)
+	}
+	return nil
+}
+
+func (a *API) modifyMetadataDefaults(c *action.Call, in *gen.ModifyInstanceMetadataDefaultsRequest) (*gen.ModifyInstanceMetadataDefaultsResult, error) {
+	if !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	d := metadataDefaults(c)
+	for _, s := range []struct {
+		want *string
+		to   *string
+	}{{in.HttpTokens, &d.HTTPTokens}, {in.HttpEndpoint, &d.HTTPEndpoint}, {in.InstanceMetadataTags, &d.InstanceTags}} {
+		switch {
+		case s.want == nil:
+		case *s.want == noPreference:
+			*s.to = ""
+		default:
+			*s.to = *s.want
+		}
+	}
+	if hops := in.HttpPutResponseHopLimit; hops != nil {
+		d.HopLimit = int(max(*hops, 0))
+	}
+	next := *store.Accounts.Get(c, c.Account)
+	if next.Metadata = maps.Clone(next.Metadata); next.Metadata == nil {
+		next.Metadata = map[string]model.MetadataDefaults{}
+	}
+	next.Metadata[c.Region] = d
+	if d == (model.MetadataDefaults{}) {
+		delete(next.Metadata, c.Region)
+	}
+	return &gen.ModifyInstanceMetadataDefaultsResult{Return: new(true)}, store.Accounts.Put(c.Tx, &next)
+}

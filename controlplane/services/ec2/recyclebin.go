@@ -1,0 +1,142 @@
+package ec2
+
+import (
+	"iter"
+	"strconv"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The rules that put things into the recycle bin are another service's: package rbin.
+func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "ListSnapshotsInRecycleBin", Resource: "snapshot"}, listBinnedSnapshots)
+	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotFromRecycleBin", Mutates: true, Resource: "snapshot"}, restoreBinnedSnapshot)
+	wire.Handle(r, wire.Spec{Name: "ListImagesInRecycleBin", Resource: "image"}, listBinnedImages)
+	wire.Handle(r, wire.Spec{Name: "RestoreImageFromRecycleBin", Mutates: true, Resource: "image"}, restoreBinnedImage)
+	wire.Handle(r, wire.Spec{Name: "ListVolumesInRecycleBin", Resource: "volume"}, listBinnedVolumes)
+	wire.Handle(r, wire.Spec{Name: "RestoreVolumeFromRecycleBin", Mutates: true, Resource: "volume"}, restoreBinnedVolume)
+}
+
+// binListing lists the caller's things that are in the recycle bin.
+func binListing[R any](listed string, kind idKind, t *store.Table[R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *listing[*R] {
+	own := func(c *action.Call, r *R) bool {
+		return r != nil && bin(r).Holds() && owned(r).OwnedBy(c.Account, c.Region)
+	}
+	return &listing[*R]{
+		action: listed, kind: kind, id: id, limits: wire.PageLimits{Min: 5, Max: 1000},
+		rows: func(c *action.Call) iter.Seq[*R] {
+			return func(yield func(*R) bool) {
+				for r := range t.By(c, "binned", store.InBin) {
+					if own(c, r) && !yield(r) {
+						return
+					}
+				}
+			}
+		},
+		get: func(c *action.Call, id string) (*R, bool) { r := t.Get(c, id); return r, own(c, r) },
+	}
+}
+
+var (
+	binnedSnapshots = binListing("ListSnapshotsInRecycleBin", snapshotKind, store.Snapshots, func(s *model.Snapshot) string { return s.ID },
+		func(s *model.Snapshot) model.Owned { return s.Owned }, func(s *model.Snapshot) model.Bin { return s.Bin })
+	binnedImages = binListing("ListImagesInRecycleBin", imageKind, store.Images, func(i *model.Image) string { return i.ID },
+		func(i *model.Image) model.Owned { return i.Owned }, func(i *model.Image) model.Bin { return i.Bin })
+	binnedVolumes = binListing("ListVolumesInRecycleBin", volumeKind, store.Volumes, volumes.id,
+		func(v *model.Volume) model.Owned { return v.Owned }, func(v *model.Volume) model.Bin { return v.Bin })
+)
+
+func listBinnedSnapshots(c *action.Call, in *gen.ListSnapshotsInRecycleBinRequest) (*gen.ListSnapshotsInRecycleBinResult, error) {
+	rows, next, err := binnedSnapshots.page(c, selection{IDs: in.SnapshotIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.ListSnapshotsInRecycleBinResult{Snapshots: described(rows, func(s *model.Snapshot) *gen.SnapshotRecycleBinInfo {
+		return &gen.SnapshotRecycleBinInfo{SnapshotId: &s.ID, RecycleBinEnterTime: &s.Bin.Entered, RecycleBinExitTime: &s.Bin.Leaves, Description: &s.Description, VolumeId: &s.Volume}
+	}), NextToken: next}, nil
+}
+
+func restoreBinnedSnapshot(c *action.Call, in *gen.RestoreSnapshotFromRecycleBinRequest) (*gen.RestoreSnapshotFromRecycleBinResult, error) {
+	if in.SnapshotId == nil {
+		return nil, missing("snapshotId")
+	}
+	if err := snapshotKind.check(*in.SnapshotId); err != nil {
+		return nil, err
+	}
+	s, ok := binnedSnapshots.get(c, *in.SnapshotId)
+	if !ok {
+		return nil, snapshotKind.missing(*in.SnapshotId)
+	}
+	next := *s
+	next.Bin = model.Bin{}
+	shown := toSnapshot(&next)
+	return &gen.RestoreSnapshotFromRecycleBinResult{
+		SnapshotId: &s.ID, Description: &s.Description, Encrypted: shown.Encrypted, OwnerId: &s.Account, Progress: new(strconv.Itoa(s.Progress) + "%"),
+		StartTime: &s.Created, State: new(string(s.State)), VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)),
+	}, store.Snapshots.Put(c.Tx, &next)
+}
+
+func listBinnedImages(c *action.Call, in *gen.ListImagesInRecycleBinRequest) (*gen.ListImagesInRecycleBinResult, error) {
+	rows, next, err := binnedImages.page(c, selection{IDs: in.ImageIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.ListImagesInRecycleBinResult{Images: described(rows, func(i *model.Image) *gen.ImageRecycleBinInfo {
+		return &gen.ImageRecycleBinInfo{ImageId: &i.ID, Name: &i.Name, Description: &i.Description, RecycleBinEnterTime: &i.Bin.Entered, RecycleBinExitTime: &i.Bin.Leaves}
+	}), NextToken: next}, nil
+}
+
+func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinRequest) (*gen.RestoreImageFromRecycleBinResult, error) {
+	if in.ImageId == nil {
+		return nil, missing("imageId")
+	}
+	if err := imageKind.check(*in.ImageId); err != nil {
+		return nil, err
+	}
+	i, ok := binnedImages.get(c, *in.ImageId)
+	if !ok {
+		return nil, noImage(*in.ImageId)
+	}
+	if err := imageNameIsFree(c, i.Name); err != nil {
+		return nil, err
+	}
+	for _, id := range i.Snapshots() {
+		// An imported image's root has no row: it is the image's own file.
+		if s := store.Snapshots.Get(c, id); s == nil && (id != i.SnapshotID || i.Digest == "") || s != nil && (s.State != model.SnapshotCompleted || s.Bin.Holds()) {
+			return nil, apierr.New("IncorrectState", "The snapshot '%s' of the image '%s' was deleted: restore it first.", id, i.ID)
+		}
+	}
+	next := *i
+	next.State, next.Deregistered, next.Bin = imageAvailable, time.Time{}, model.Bin{}
+	return &gen.RestoreImageFromRecycleBinResult{Return: new(true)}, store.Images.Put(c.Tx, &next)
+}
+
+func listBinnedVolumes(c *action.Call, in *gen.ListVolumesInRecycleBinRequest) (*gen.ListVolumesInRecycleBinResult, error) {
+	rows, next, err := binnedVolumes.page(c, selection{IDs: in.VolumeIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.ListVolumesInRecycleBinResult{Volumes: described(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
+		shown := toVolume(v)
+		return &gen.VolumeRecycleBinInfo{
+			VolumeId: &v.ID, VolumeType: &v.Type, State: shown.State, Size: shown.Size, Iops: shown.Iops, Throughput: shown.Throughput, AvailabilityZone: &v.Zone,
+			SnapshotId: shown.SnapshotId, CreateTime: &v.Created, RecycleBinEnterTime: &v.Bin.Entered, RecycleBinExitTime: &v.Bin.Leaves,
+		}
+	}), NextToken: next}, nil
+}
+
+func restoreBinnedVolume(c *action.Call, in *gen.RestoreVolumeFromRecycleBinRequest) (*gen.RestoreVolumeFromRecycleBinResult, error) {
+	found, err := binnedVolumes.named(c, []string{*in.VolumeId})
+	if err != nil {
+		return nil, err
+	}
+	next := *found[0]
+	next.Bin = model.Bin{}
+	return &gen.RestoreVolumeFromRecycleBinResult{Return: yes}, store.Volumes.Put(c.Tx, &next)
+}

@@ -1,0 +1,279 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"iter"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerSnapshots(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "CreateSnapshot", Mutates: true, Resource: "snapshot"}, a.createSnapshot)
+	wire.Check(r, "CreateSnapshot", checkCreateSnapshot)
+	wire.Awaits(r, "CreateSnapshot", func(c *action.Call, made string) bool { return begun(store.Snapshots.Get(c, made)) })
+	a.registerCreateSnapshots(r)
+	wire.Handle(r, wire.Spec{Name: "CopySnapshot", Mutates: true, Resource: "snapshot", Partial: "within this cloud"}, a.copySnapshot)
+	wire.Check(r, "CopySnapshot", checkCopySnapshot)
+	wire.Handle(r, wire.Spec{Name: "DeleteSnapshot", Mutates: true, Resource: "snapshot"}, a.deleteSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeSnapshots", Resource: "snapshot"}, a.describeSnapshots)
+	a.registerSnapshotSharing(r)
+	a.registerSnapshotLocks(r)
+	a.registerSnapshotTiers(r)
+	a.registerFastRestores(r)
+	a.registerRecycleBin(r)
+}
+
+// maxDescription is how many characters a snapshot's description may have.
+const maxDescription = 255
+
+func checkCreateSnapshot(in *gen.CreateSnapshotRequest) error {
+	if in.VolumeId == nil {
+		return missing("volumeId")
+	}
+	if err := checkSnapshotDescription(in.Description); err != nil {
+		return err
+	}
+	if in.OutpostArn != nil {
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	return err
+}
+
+func checkSnapshotDescription(d *string) error {
+	if len([]rune(val(d))) > maxDescription {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter description is invalid. Invalid description: it must be no longer than %d characters.", clip(*d), maxDescription)
+	}
+	return nil
+}
+
+func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*gen.Snapshot, error) {
+	if err := checkCreateSnapshot(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	v, err := require(c, volumeKind, store.Volumes, *in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.moreSnapshots(c, 1); err != nil {
+		return nil, err
+	}
+	s, err := beginSnapshot(c, v, model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone()})
+	if err != nil {
+		return nil, err
+	}
+	c.Made = s.ID
+	return toSnapshot(s), nil
+}
+
+// begun holds for a snapshot of which nothing that is written from now on is a part.
+func begun(s *model.Snapshot) bool {
+	return s == nil || s.Begun || s.State != model.SnapshotPending
+}
+
+// beginSnapshot has a volume's host make one for the caller.
+func beginSnapshot(c *action.Call, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
+	if v.State != model.VolumeInUse && v.State != model.VolumeAvailable {
+		return nil, apierr.New("IncorrectState", "The volume '%s' is %s: a snapshot needs it to be 'available' or 'in-use'.", v.ID, v.State)
+	}
+	if err := opensVolume(c, v); err != nil {
+		return nil, err
+	}
+	s.Owned = owner(c)
+	made, err := lifecycle.BeginSnapshot(c.Tx, v, s)
+	if errors.Is(err, lifecycle.ErrNoRepository) {
+		return nil, apierr.New("Unsupported", "There can be no snapshot of the volume '%s': %v.", v.ID, err)
+	}
+	return made, err
+}
+
+func (a *API) deleteSnapshot(c *action.Call, in *gen.DeleteSnapshotRequest) (*gen.DeleteSnapshotResult, error) {
+	s, err := ownSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	if user := imageWith(c, s.ID); user != nil {
+		return nil, snapshotInUse(c, s, user)
+	}
+	if err := notInBackup(s, "deleted"); err != nil {
+		return nil, err
+	}
+	if s.Locked(c.Now()) {
+		return nil, apierr.New("OperationNotPermitted", "The snapshot '%s' is locked, and cannot be deleted: its lock is in the state %s.", s.ID, s.LockState(c.Now()))
+	}
+	return &gen.DeleteSnapshotResult{}, lifecycle.DiscardSnapshot(c.Tx, s)
+}
+
+// notInBackup refuses to change a snapshot that belongs to the operator's backups.
+func notInBackup(s *model.Snapshot, change string) error {
+	if s.Backup == "" {
+		return nil
+	}
+	return apierr.New("OperationNotPermitted", "The snapshot '%s' belongs to the operator's backup %s and cannot be %s. It expires with that backup.", s.ID, s.Backup, change)
+}
+
+// ownSnapshot returns one of the caller's, or says that there is none.
+func ownSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
+	if id == nil {
+		return nil, missing("snapshotId")
+	}
+	if err := snapshotKind.check(*id); err != nil {
+		return nil, err
+	}
+	s, ok := snapshotByID(c, *id)
+	if !ok {
+		return nil, snapshotKind.missing(*id)
+	}
+	return s, nil
+}
+
+// ownStoredSnapshot is ownSnapshot without those that stand for imported images' files.
+func ownStoredSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
+	s, err := ownSnapshot(c, id)
+	if err == nil && store.Snapshots.Get(c, s.ID) == nil {
+		return nil, apierr.New("UnsupportedOperation", "The snapshot '%s' is the file of the image that was imported with it: share, copy or deregister the image.", s.ID)
+	}
+	return s, err
+}
+
+// imageWith returns an image that has a snapshot, whoever's, or nil.
+func imageWith(r store.Reader, snapshot string) *model.Image {
+	for i := range store.Images.List(r) {
+		if i.State != imageDeregistered && slices.Contains(i.Snapshots(), snapshot) {
+			return i
+		}
+	}
+	return nil
+}
+
+func snapshotInUse(c *action.Call, s *model.Snapshot, by *model.Image) error {
+	user := by.ID
+	if by.Account != c.Account {
+		user = "an image of another account, with which it was shared"
+	}
+	return apierr.New("InvalidSnapshot.InUse", "The snapshot %s is currently in use by %s", s.ID, user)
+}
+
+// deleteWithImage deletes the snapshots of an image that was deregistered, unless others have them.
+func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotReturnCode, error) {
+	out := []*gen.DeleteSnapshotReturnCode{}
+	for _, id := range i.Snapshots() {
+		code := "success"
+		switch s, ok := ownedByID(store.Snapshots)(c, id); {
+		case imageWith(c, id) != nil, ok && s.Backup != "":
+			code = "skipped"
+		case ok && s.Locked(c.Now()):
+			code = "client-error"
+		case ok:
+			if err := lifecycle.DiscardSnapshot(c.Tx, s); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, &gen.DeleteSnapshotReturnCode{SnapshotId: &id, ReturnCode: &code})
+	}
+	return out, nil
+}
+
+var snapshotListing = &listing[*model.Snapshot]{
+	action: "DescribeSnapshots",
+	kind:   snapshotKind,
+	rows:   snapshots,
+	get:    visibleSnapshot,
+	id:     func(s *model.Snapshot) string { return s.ID },
+	limits: wire.PageLimits{Min: 5, Max: 1000},
+	filters: wire.FilterTable[*model.Snapshot]{
+		Tags: func(s *model.Snapshot) map[string]string { return s.Tags },
+		Fields: map[string]func(*model.Snapshot) []string{
+			"description":   func(s *model.Snapshot) []string { return stringValue(s.Description) },
+			"encrypted":     func(s *model.Snapshot) []string { return boolStr(s.KMSKey != "") },
+			"owner-alias":   noValue[*model.Snapshot],
+			"owner-id":      func(s *model.Snapshot) []string { return stringValue(s.Account) },
+			"progress":      func(s *model.Snapshot) []string { return stringValue(strconv.Itoa(s.Progress) + "%") },
+			"snapshot-id":   func(s *model.Snapshot) []string { return stringValue(s.ID) },
+			"start-time":    func(s *model.Snapshot) []string { return timeStr(s.Created) },
+			"status":        func(s *model.Snapshot) []string { state, _ := s.Shown(); return stringValue(string(state)) },
+			"storage-tier":  func(s *model.Snapshot) []string { return stringValue(storageTier(s)) },
+			"transfer-type": noValue[*model.Snapshot],
+			"volume-id":     func(s *model.Snapshot) []string { return stringValue(s.Volume) },
+			"volume-size":   func(s *model.Snapshot) []string { return intStr(s.SizeGiB) },
+		},
+	},
+}
+
+// snapshots yields the caller's, with those that imported images have: these are no rows.
+func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
+	var all []*model.Snapshot
+	all = slices.AppendSeq(all, ownedRows(store.Snapshots)(c))
+	seen := map[string]bool{}
+	for i := range ownedRows(store.Images)(c) {
+		if s := importedSnapshot(c, i); s != nil && !seen[s.ID] {
+			seen[s.ID] = true
+			all = append(all, s)
+		}
+	}
+	slices.SortFunc(all, func(x, y *model.Snapshot) int { return cmp.Compare(x.ID, y.ID) })
+	return slices.Values(all)
+}
+
+func snapshotByID(c *action.Call, id string) (*model.Snapshot, bool) {
+	if s, ok := ownedByID(store.Snapshots)(c, id); ok {
+		return s, true
+	}
+	for i := range ownedRows(store.Images)(c) {
+		if s := importedSnapshot(c, i); s != nil && s.ID == id {
+			return s, true
+		}
+	}
+	return nil, false
+}
+
+// importedSnapshot is the one that an image has whose file was imported, or nil.
+func importedSnapshot(r store.Reader, i *model.Image) *model.Snapshot {
+	if i.State != imageAvailable || i.Digest == "" || store.Snapshots.Get(r, i.SnapshotID) != nil {
+		return nil
+	}
+	return &model.Snapshot{
+		ID: i.SnapshotID, Owned: i.Owned, Volume: lifecycle.UnknownVolume, SizeGiB: sizeGiB(i), Description: "Imported for " + i.ID,
+		Created: i.Created, Completed: i.Created, State: model.SnapshotCompleted, Progress: 100,
+	}
+}
+
+func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest) (*gen.DescribeSnapshotsResult, error) {
+	l := *snapshotListing
+	l.rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
+		return func(yield func(*model.Snapshot) bool) {
+			for s := range visibleSnapshots(c) {
+				if ownedByOne(c, s, in.OwnerIds) && restorableByOne(c, s, in.RestorableByUserIds) && !yield(s) {
+					return
+				}
+			}
+		}
+	}
+	rows, next, err := l.page(c, selection{in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeSnapshotsResult{Snapshots: described(rows, toSnapshot), NextToken: next}, nil
+}
+
+func toSnapshot(s *model.Snapshot) *gen.Snapshot {
+	state, message := s.Shown()
+	return &gen.Snapshot{
+		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
+		StartTime: &s.Created, State: new(string(state)), StateMessage: str(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
+		Encrypted: new(s.KMSKey != ""), KmsKeyId: str(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: toTags(s.Tags),
+	}
+}

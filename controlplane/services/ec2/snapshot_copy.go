@@ -1,0 +1,84 @@
+package ec2
+
+import (
+	"errors"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
+	switch {
+	case in.SourceRegion == nil:
+		return missing("sourceRegion")
+	case in.SourceSnapshotId == nil:
+		return missing("sourceSnapshotId")
+	case in.DestinationOutpostArn != nil:
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
+	}
+	if err := checkSnapshotDescription(in.Description); err != nil {
+		return err
+	}
+	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	return err
+}
+
+// copySnapshot makes a snapshot of another one that the account may use, which may be in another region.
+func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.CopySnapshotResult, error) {
+	if err := checkCopySnapshot(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	if err := snapshotKind.check(*in.SourceSnapshotId); err != nil {
+		return nil, err
+	}
+	of := store.Snapshots.Get(c, *in.SourceSnapshotId)
+	switch {
+	case of == nil || !usable(c, of, *in.SourceRegion):
+		if s, ok := snapshotByID(c, *in.SourceSnapshotId); ok && *in.SourceRegion == c.Region {
+			return nil, apierr.New("Unsupported", "The snapshot '%s' is an imported image's file, which has no copies: use it as it is.", s.ID)
+		}
+		return nil, snapshotKind.missing(*in.SourceSnapshotId)
+	case of.State != model.SnapshotCompleted:
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is %s: a copy needs it to be 'completed'.", of.ID, of.State)
+	case of.Tier.Away(c.Now()):
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", of.ID)
+	}
+	if err := a.moreSnapshots(c, 1); err != nil {
+		return nil, err
+	}
+	s, err := a.copyOf(c, of, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone()})
+	if errors.Is(err, lifecycle.ErrNoRepository) {
+		return nil, apierr.New("Unsupported", "There can be no copy of the snapshot '%s': no host that is up reaches it.", of.ID)
+	} else if err != nil {
+		return nil, err
+	}
+	c.Made = s.ID
+	return &gen.CopySnapshotResult{SnapshotId: &s.ID, Tags: toTags(s.Tags)}, nil
+}
+
+// copyOf has a copy made for the caller. One under another key than its source's has blocks of its own.
+func (a *API) copyOf(c *action.Call, of *model.Snapshot, e encryption, s model.Snapshot) (*model.Snapshot, error) {
+	k, err := a.under(c, e, of, true)
+	if err != nil {
+		return nil, err
+	}
+	if s.Key, err = a.dataKey(c, k, of); err != nil {
+		return nil, err
+	}
+	if k != nil {
+		s.KMSKey = k.ARN()
+	}
+	s.Owned = owner(c)
+	return lifecycle.CopySnapshot(c.Tx, of, s)
+}

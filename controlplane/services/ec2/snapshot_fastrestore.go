@@ -1,0 +1,179 @@
+package ec2
+
+import (
+	"iter"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Fast restores are kept and shown. Nothing is loaded ahead: every volume of a snapshot can be used at once.
+func (a *API) registerFastRestores(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.enableFastRestores)
+	wire.Handle(r, wire.Spec{Name: "DisableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.disableFastRestores)
+	wire.Handle(r, wire.Spec{Name: "DescribeFastSnapshotRestores", Resource: "snapshot"}, a.describeFastRestores)
+}
+
+const fastRestoreReason = "Client.UserInitiated"
+
+// maxFastRestores is how many snapshots of a region an account can have with fast restores, over all zones.
+const maxFastRestores = 50
+
+// fastRestoresOf returns the snapshots and zones that a request names.
+func (a *API) fastRestoresOf(c *action.Call, zones, snapshots []string) ([]*model.Snapshot, error) {
+	if len(zones) == 0 {
+		return nil, missing("availabilityZone")
+	}
+	if len(snapshots) == 0 {
+		return nil, missing("sourceSnapshotId")
+	}
+	for _, z := range zones {
+		if _, err := a.volumeZone(c, z); err != nil {
+			return nil, err
+		}
+	}
+	var out []*model.Snapshot
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(snapshots))) {
+		s, err := ownStoredSnapshot(c, &id)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotRestoresRequest) (*gen.EnableFastSnapshotRestoresResult, error) {
+	all, err := a.fastRestoresOf(c, in.AvailabilityZones, in.SourceSnapshotIds)
+	if err != nil {
+		return nil, err
+	}
+	have := 0
+	for s := range ownedRows(store.Snapshots)(c) {
+		have += len(s.FastRestores)
+	}
+	out := &gen.EnableFastSnapshotRestoresResult{Successful: []*gen.EnableFastSnapshotRestoreSuccessItem{}, Unsuccessful: []*gen.EnableFastSnapshotRestoreErrorItem{}}
+	for _, s := range all {
+		next := *s
+		if next.FastRestores = maps.Clone(s.FastRestores); next.FastRestores == nil {
+			next.FastRestores = map[string]time.Time{}
+		}
+		var refused []*gen.EnableFastSnapshotRestoreStateErrorItem
+		refuse := func(zone, code, message string) {
+			refused = append(refused, &gen.EnableFastSnapshotRestoreStateErrorItem{AvailabilityZone: &zone, Error: &gen.EnableFastSnapshotRestoreStateError{Code: &code, Message: &message}})
+		}
+		for _, zone := range in.AvailabilityZones {
+			since, on := next.FastRestores[zone]
+			switch {
+			case s.State != model.SnapshotCompleted || !s.Tier.Archived.IsZero():
+				refuse(zone, "IncorrectState", "Fast restores are for completed snapshots of the standard tier.")
+				continue
+			case !on && have >= maxFastRestores:
+				refuse(zone, "FastSnapshotRestoreLimitExceeded", "The maximum number of fast snapshot restores has been reached.")
+				continue
+			case !on:
+				since, next.FastRestores[zone] = c.Now(), c.Now()
+				have++
+			}
+			out.Successful = append(out.Successful, &gen.EnableFastSnapshotRestoreSuccessItem{
+				SnapshotId: &s.ID, AvailabilityZone: &zone, State: new("enabling"), StateTransitionReason: new(fastRestoreReason), OwnerId: &s.Account, EnablingTime: &since,
+			})
+		}
+		if refused != nil {
+			out.Unsuccessful = append(out.Unsuccessful, &gen.EnableFastSnapshotRestoreErrorItem{SnapshotId: &s.ID, FastSnapshotRestoreStateErrors: refused})
+		}
+		if err := store.Snapshots.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+func (a *API) disableFastRestores(c *action.Call, in *gen.DisableFastSnapshotRestoresRequest) (*gen.DisableFastSnapshotRestoresResult, error) {
+	all, err := a.fastRestoresOf(c, in.AvailabilityZones, in.SourceSnapshotIds)
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DisableFastSnapshotRestoresResult{Successful: []*gen.DisableFastSnapshotRestoreSuccessItem{}, Unsuccessful: []*gen.DisableFastSnapshotRestoreErrorItem{}}
+	for _, s := range all {
+		next := *s
+		next.FastRestores = maps.Clone(s.FastRestores)
+		var refused []*gen.DisableFastSnapshotRestoreStateErrorItem
+		for _, zone := range in.AvailabilityZones {
+			since, on := next.FastRestores[zone]
+			if !on {
+				refused = append(refused, &gen.DisableFastSnapshotRestoreStateErrorItem{AvailabilityZone: &zone, Error: &gen.DisableFastSnapshotRestoreStateError{
+					Code: new("IncorrectState"), Message: new("The snapshot has no fast restores in this zone."),
+				}})
+				continue
+			}
+			delete(next.FastRestores, zone)
+			out.Successful = append(out.Successful, &gen.DisableFastSnapshotRestoreSuccessItem{
+				SnapshotId: &s.ID, AvailabilityZone: &zone, State: new("disabling"), StateTransitionReason: new(fastRestoreReason), OwnerId: &s.Account,
+				EnablingTime: &since, OptimizingTime: &since, EnabledTime: &since, DisablingTime: new(c.Now()),
+			})
+		}
+		if refused != nil {
+			out.Unsuccessful = append(out.Unsuccessful, &gen.DisableFastSnapshotRestoreErrorItem{SnapshotId: &s.ID, FastSnapshotRestoreStateErrors: refused})
+		}
+		if err := store.Snapshots.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// fastRestore is a snapshot's in one zone.
+type fastRestore struct {
+	*model.Snapshot
+	zone string
+}
+
+func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotRestoresRequest) (*gen.DescribeFastSnapshotRestoresResult, error) {
+	zoneID := func(name string) string {
+		for _, z := range a.region(c.Region).Zones {
+			if z.Name == name {
+				return z.ID
+			}
+		}
+		return ""
+	}
+	l := listing[fastRestore]{
+		action: "DescribeFastSnapshotRestores", kind: snapshotKind, id: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, limits: wire.PageLimits{Min: 1, Max: 200},
+		rows: func(c *action.Call) iter.Seq[fastRestore] {
+			return func(yield func(fastRestore) bool) {
+				for s := range ownedRows(store.Snapshots)(c) {
+					for _, zone := range slices.Sorted(maps.Keys(s.FastRestores)) {
+						if !yield(fastRestore{s, zone}) {
+							return
+						}
+					}
+				}
+			}
+		},
+		filters: wire.FilterTable[fastRestore]{Fields: map[string]func(fastRestore) []string{
+			"availability-zone":    func(f fastRestore) []string { return stringValue(f.zone) },
+			"availability-zone-id": func(f fastRestore) []string { return stringValue(zoneID(f.zone)) },
+			"owner-id":             func(f fastRestore) []string { return stringValue(f.Account) },
+			"snapshot-id":          func(f fastRestore) []string { return stringValue(f.ID) },
+			"state":                always[fastRestore]("enabled"),
+		}},
+	}
+	rows, next, err := l.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeFastSnapshotRestoresResult{FastSnapshotRestores: described(rows, func(f fastRestore) *gen.DescribeFastSnapshotRestoreSuccessItem {
+		since := f.FastRestores[f.zone]
+		return &gen.DescribeFastSnapshotRestoreSuccessItem{
+			SnapshotId: &f.ID, AvailabilityZone: &f.zone, State: new("enabled"), StateTransitionReason: new(fastRestoreReason), OwnerId: &f.Account,
+			EnablingTime: &since, OptimizingTime: &since, EnabledTime: &since,
+		}
+	}), NextToken: next}, nil
+}

@@ -1,0 +1,152 @@
+package ec2
+
+import (
+	"iter"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerSnapshotLocks(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "LockSnapshot", Mutates: true, Resource: "snapshot"}, lockSnapshot)
+	wire.Check(r, "LockSnapshot", checkLockSnapshot)
+	wire.Handle(r, wire.Spec{Name: "UnlockSnapshot", Mutates: true, Resource: "snapshot"}, unlockSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeLockedSnapshots", Resource: "snapshot"}, describeLockedSnapshots)
+}
+
+// How long a lock may last, in days, and its cooling-off period, in hours.
+const (
+	maxLockDays = 36500
+	maxCoolOff  = 72
+)
+
+func checkLockSnapshot(in *gen.LockSnapshotRequest) error {
+	days, coolOff := orDefault(in.LockDuration, 1), orDefault(in.CoolOffPeriod, 1)
+	switch {
+	case in.SnapshotId == nil:
+		return missing("snapshotId")
+	case in.LockMode == nil:
+		return missing("lockMode")
+	case in.LockDuration == nil && in.ExpirationDate == nil:
+		return missing("lockDuration or expirationDate")
+	case in.LockDuration != nil && in.ExpirationDate != nil:
+		return apierr.New("InvalidParameterCombination", "A lock has either a lockDuration or an expirationDate.")
+	case in.CoolOffPeriod != nil && *in.LockMode != model.Compliance:
+		return apierr.New("InvalidParameterCombination", "A lock has a coolOffPeriod in compliance mode alone.")
+	case days < 1 || days > maxLockDays:
+		return apierr.New("InvalidParameterValue", "Value (%d) for parameter lockDuration is invalid. Expecting 1 to %d days.", days, maxLockDays)
+	case coolOff < 1 || coolOff > maxCoolOff:
+		return apierr.New("InvalidParameterValue", "Value (%d) for parameter coolOffPeriod is invalid. Expecting 1 to %d hours.", coolOff, maxCoolOff)
+	}
+	return nil
+}
+
+func lockSnapshot(c *action.Call, in *gen.LockSnapshotRequest) (*gen.LockSnapshotResult, error) {
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	now := c.Now()
+	if e := in.ExpirationDate; e != nil && (e.Before(now.AddDate(0, 0, 1)) || e.After(now.AddDate(0, 0, maxLockDays))) {
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter expirationDate is invalid. It must be at least a day ahead, and at most %d.", e.Format(time.RFC3339), maxLockDays)
+	}
+	next := *s
+	next.Lock = model.SnapshotLock{Mode: *in.LockMode, Created: now, Days: int(val(in.LockDuration)), Expires: val(in.ExpirationDate).UTC(), CoolOff: int(val(in.CoolOffPeriod))}
+	if s.LockState(now) == model.Compliance {
+		_, had := s.LockSpan()
+		_, has := next.LockSpan()
+		if *in.LockMode != model.Compliance || in.CoolOffPeriod != nil || has.Before(had) {
+			return nil, apierr.New("OperationNotPermitted", "The snapshot '%s' is locked in compliance mode: its lock can only be made longer.", s.ID)
+		}
+		next.Lock.Created = s.Lock.Created
+		if next.Lock.Days > 0 { // counted from now on
+			next.Lock.Days, next.Lock.Expires = 0, has
+		}
+	}
+	if next.Lock.CoolOff > 0 {
+		next.Lock.CoolOffEnd = now.Add(time.Duration(next.Lock.CoolOff) * time.Hour)
+	}
+	i := lockInfo(&next, now)
+	return &gen.LockSnapshotResult{
+		SnapshotId: i.SnapshotId, LockState: i.LockState, LockDuration: i.LockDuration, CoolOffPeriod: i.CoolOffPeriod, CoolOffPeriodExpiresOn: i.CoolOffPeriodExpiresOn,
+		LockCreatedOn: i.LockCreatedOn, LockExpiresOn: i.LockExpiresOn, LockDurationStartTime: i.LockDurationStartTime,
+	}, store.Snapshots.Put(c.Tx, &next)
+}
+
+func unlockSnapshot(c *action.Call, in *gen.UnlockSnapshotRequest) (*gen.UnlockSnapshotResult, error) {
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	switch s.LockState(c.Now()) {
+	case "":
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is not locked.", s.ID)
+	case model.Compliance:
+		_, ends := s.LockSpan()
+		return nil, apierr.New("OperationNotPermitted", "The snapshot '%s' is locked in compliance mode, and stays so until %s.", s.ID, ends.Format(time.RFC3339))
+	}
+	next := *s
+	next.Lock = model.SnapshotLock{}
+	return &gen.UnlockSnapshotResult{SnapshotId: &s.ID}, store.Snapshots.Put(c.Tx, &next)
+}
+
+func lockInfo(s *model.Snapshot, now time.Time) *gen.LockedSnapshotsInfo {
+	begins, ends := s.LockSpan()
+	out := &gen.LockedSnapshotsInfo{
+		OwnerId: &s.Account, SnapshotId: &s.ID, LockState: new(s.LockState(now)), CoolOffPeriodExpiresOn: timeOrNil(s.Lock.CoolOffEnd),
+		LockCreatedOn: &s.Lock.Created, LockDurationStartTime: timeOrNil(begins), LockExpiresOn: timeOrNil(ends),
+	}
+	if s.Lock.CoolOff > 0 {
+		out.CoolOffPeriod = new(int64(s.Lock.CoolOff))
+	}
+	if days := s.Lock.Days; days > 0 {
+		out.LockDuration = new(int64(days))
+	} else if !begins.IsZero() {
+		out.LockDuration = new(int64(ends.Sub(begins).Round(24*time.Hour) / (24 * time.Hour)))
+	}
+	return out
+}
+
+// timeOrNil is a time for an answer, which lacks it if it is zero.
+func timeOrNil(t time.Time) *time.Time {
+	if t.IsZero() {
+		return nil
+	}
+	return &t
+}
+
+func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequest) (*gen.DescribeLockedSnapshotsResult, error) {
+	l := listing[*model.Snapshot]{
+		action: "DescribeLockedSnapshots", kind: snapshotKind, get: snapshotByID, id: snapshotListing.id, limits: wire.PageLimits{Min: 5, Max: 1000},
+		rows: ownedRows(store.Snapshots),
+		filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
+			"lock-state": func(s *model.Snapshot) []string { return stringValue(s.LockState(c.Now())) },
+		}},
+	}
+	rows := l.rows
+	l.rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
+		return func(yield func(*model.Snapshot) bool) {
+			for s := range rows(c) {
+				if s.Lock.Mode != "" && !yield(s) {
+					return
+				}
+			}
+		}
+	}
+	all, next, err := l.page(c, selection{in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DescribeLockedSnapshotsResult{Snapshots: []*gen.LockedSnapshotsInfo{}, NextToken: next}
+	for _, s := range all {
+		if s.Lock.Mode != "" { // one that was asked for by its id
+			out.Snapshots = append(out.Snapshots, lockInfo(s, c.Now()))
+		}
+	}
+	return out, nil
+}

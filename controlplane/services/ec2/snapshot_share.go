@@ -1,0 +1,244 @@
+package ec2
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "ModifySnapshotAttribute", Mutates: true, Resource: "snapshot"}, modifySnapshotAttribute)
+	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotAttribute", Resource: "snapshot"}, describeSnapshotAttribute)
+	wire.Handle(r, wire.Spec{Name: "ResetSnapshotAttribute", Mutates: true, Resource: "snapshot"}, resetSnapshotAttribute)
+	wire.Handle(r, wire.Spec{Name: "EnableSnapshotBlockPublicAccess", Mutates: true, Resource: "account"}, func(c *action.Call, in *gen.EnableSnapshotBlockPublicAccessRequest) (*gen.EnableSnapshotBlockPublicAccessResult, error) {
+		if in.State == nil {
+			return nil, missing("state")
+		}
+		if *in.State == lifecycle.SharingUnblocked {
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter state is invalid: DisableSnapshotBlockPublicAccess does this.", *in.State)
+		}
+		return &gen.EnableSnapshotBlockPublicAccessResult{State: in.State}, blockSharing(c, *in.State)
+	})
+	wire.Handle(r, wire.Spec{Name: "DisableSnapshotBlockPublicAccess", Mutates: true, Resource: "account"}, func(c *action.Call, _ *gen.DisableSnapshotBlockPublicAccessRequest) (*gen.DisableSnapshotBlockPublicAccessResult, error) {
+		return &gen.DisableSnapshotBlockPublicAccessResult{State: new(lifecycle.SharingUnblocked)}, blockSharing(c, lifecycle.SharingUnblocked)
+	})
+	wire.Handle(r, wire.Spec{Name: "GetSnapshotBlockPublicAccessState", Resource: "account"}, func(c *action.Call, _ *gen.GetSnapshotBlockPublicAccessStateRequest) (*gen.GetSnapshotBlockPublicAccessStateResult, error) {
+		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SharingBlocked(c, owner(c)))}, nil
+	})
+}
+
+func blockSharing(c *action.Call, state string) error {
+	if !c.Knows(2) {
+		return store.ErrUpgrading
+	}
+	next := model.Account{ID: c.Account}
+	if a := store.Accounts.Get(c, c.Account); a != nil {
+		next = *a
+	}
+	next.SnapshotSharing = maps.Clone(next.SnapshotSharing)
+	if next.SnapshotSharing == nil {
+		next.SnapshotSharing = map[string]string{}
+	}
+	if next.SnapshotSharing[c.Region] = state; state == lifecycle.SharingUnblocked {
+		delete(next.SnapshotSharing, c.Region)
+	}
+	return store.Accounts.Put(c.Tx, &next)
+}
+
+// usable reports whether the caller may make volumes and copies of a snapshot of a region.
+func usable(c *action.Call, s *model.Snapshot, region string) bool {
+	return lifecycle.MayUse(c, s, c.Account, region)
+}
+
+// visibleSnapshots yields the caller's snapshots and those that others share with it.
+func visibleSnapshots(c *action.Call) iter.Seq[*model.Snapshot] {
+	all := slices.Collect(snapshots(c))
+	for _, with := range []string{c.Account, "all"} {
+		for s := range store.Snapshots.By(c, "shared", with) {
+			if s.Account != c.Account && usable(c, s, c.Region) {
+				all = append(all, asShared(s))
+			}
+		}
+	}
+	byID := func(x, y *model.Snapshot) int { return cmp.Compare(x.ID, y.ID) }
+	slices.SortFunc(all, byID)
+	return slices.Values(slices.CompactFunc(all, func(x, y *model.Snapshot) bool { return x.ID == y.ID }))
+}
+
+func visibleSnapshot(c *action.Call, id string) (*model.Snapshot, bool) {
+	if s, ok := snapshotByID(c, id); ok {
+		return s, true
+	}
+	if s := store.Snapshots.Get(c, id); s != nil && usable(c, s, c.Region) {
+		return asShared(s), true
+	}
+	return nil, false
+}
+
+// asShared is a snapshot as others see it: tags are its owner's alone, and so is with whom it is shared.
+func asShared(s *model.Snapshot) *model.Snapshot {
+	out := *s
+	out.Tags, out.Users = nil, nil
+	return &out
+}
+
+// ownedByOne reports whether a snapshot is one of some owners': account ids, or self.
+func ownedByOne(c *action.Call, s *model.Snapshot, owners []string) bool {
+	return len(owners) == 0 || slices.Contains(owners, s.Account) || s.Account == c.Account && slices.Contains(owners, "self")
+}
+
+// restorableByOne reports whether one of some accounts may make volumes of a snapshot, as far as the caller is to know.
+func restorableByOne(c *action.Call, s *model.Snapshot, accounts []string) bool {
+	return len(accounts) == 0 || slices.ContainsFunc(accounts, func(a string) bool {
+		if a == "all" {
+			return s.Public
+		}
+		if a == "self" {
+			a = c.Account
+		}
+		// What the caller sees of others and is not public is shared with it by name.
+		return a == s.Account || slices.Contains(s.Users, a) || a == c.Account && !s.Public
+	})
+}
+
+const volumePermission = "createVolumePermission"
+
+func modifySnapshotAttribute(c *action.Call, in *gen.ModifySnapshotAttributeRequest) (*gen.ModifySnapshotAttributeResult, error) {
+	if name := orDefault(in.Attribute, volumePermission); name != volumePermission {
+		return nil, apierr.New("UnsupportedOperation", "Of snapshots, %s alone can be changed.", volumePermission)
+	}
+	add, remove, err := volumePermissions(in)
+	if err != nil {
+		return nil, err
+	}
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	next := *s
+	next.Users = slices.Clone(s.Users)
+	for _, p := range add {
+		if p.Group != nil {
+			next.Public = true
+		} else if at, found := slices.BinarySearch(next.Users, *p.UserId); !found {
+			next.Users = slices.Insert(next.Users, at, *p.UserId)
+		}
+	}
+	for _, p := range remove {
+		if p.Group != nil {
+			next.Public = false
+		} else if at, found := slices.BinarySearch(next.Users, *p.UserId); found {
+			next.Users = slices.Delete(next.Users, at, at+1)
+		}
+	}
+	if len(add) > 0 {
+		if err := mayShare(c, s, next.Public && !s.Public); err != nil {
+			return nil, err
+		}
+	}
+	return &gen.ModifySnapshotAttributeResult{}, store.Snapshots.Put(c.Tx, &next)
+}
+
+// maxShares is with how many accounts a snapshot can be shared.
+const maxShares = 1000
+
+// mayShare refuses to share what cannot be shared, or not with all.
+func mayShare(c *action.Call, s *model.Snapshot, withAll bool) error {
+	if k := envelope.ByARN(c, s.KMSKey); s.KMSKey != "" && (k == nil || k.Managed) {
+		return apierr.New("OperationNotPermitted", "Encrypted snapshots with EBS default key cannot be shared: copy the snapshot '%s' with a key of your own, and share that.", s.ID)
+	}
+	if s.KMSKey != "" && withAll {
+		return apierr.New("OperationNotPermitted", "Encrypted snapshots cannot be public: share the snapshot '%s' with accounts.", s.ID)
+	}
+	if withAll && lifecycle.SharingBlocked(c, owner(c)) != lifecycle.SharingUnblocked {
+		return apierr.New("OperationNotPermitted", "You can't publicly share snapshots: the account blocks it in this region (GetSnapshotBlockPublicAccessState).")
+	}
+	return nil
+}
+
+// volumePermissions reads whom a request adds and removes, in its new form or its old one.
+func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*gen.CreateVolumePermission, err error) {
+	if p := in.CreateVolumePermission; p != nil {
+		add, remove = p.Add, p.Remove
+	}
+	var old []*gen.CreateVolumePermission
+	for _, g := range in.GroupNames {
+		old = append(old, &gen.CreateVolumePermission{Group: &g})
+	}
+	for _, u := range in.UserIds {
+		old = append(old, &gen.CreateVolumePermission{UserId: &u})
+	}
+	switch op := val(in.OperationType); {
+	case op == "add":
+		add = append(add, old...)
+	case op == "remove":
+		remove = append(remove, old...)
+	case len(old) > 0:
+		return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter operationType is invalid. Expecting add or remove.", clip(op))
+	}
+	if len(add)+len(remove) == 0 {
+		return nil, nil, apierr.New("InvalidParameterCombination", "No permissions specified: name accounts or the group all.")
+	}
+	if len(add)+len(remove) > maxShares {
+		return nil, nil, apierr.New("InvalidParameterValue", "The request names %d accounts. The most that it may name is %d.", len(add)+len(remove), maxShares)
+	}
+	for _, p := range slices.Concat(add, remove) {
+		switch {
+		case p == nil || p.Group == nil && p.UserId == nil:
+			return nil, nil, missing("UserId or Group")
+		case p.Group != nil && p.UserId != nil:
+			return nil, nil, apierr.New("InvalidParameterCombination", "A permission is for an account or for a group, and not for both.")
+		case p.Group != nil && *p.Group != "all":
+			return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter group is invalid. Expecting all.", clip(*p.Group))
+		case p.UserId != nil && !accountID(*p.UserId):
+			return nil, nil, apierr.New("InvalidUserID.Malformed", "Invalid user id: \"%s\" (expecting an account's 12 digits)", clip(*p.UserId))
+		}
+	}
+	return add, remove, nil
+}
+
+func describeSnapshotAttribute(c *action.Call, in *gen.DescribeSnapshotAttributeRequest) (*gen.DescribeSnapshotAttributeResult, error) {
+	if in.Attribute == nil {
+		return nil, missing("attribute")
+	}
+	s, err := ownSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DescribeSnapshotAttributeResult{SnapshotId: &s.ID}
+	if *in.Attribute == "productCodes" {
+		out.ProductCodes = []*gen.ProductCode{}
+		return out, nil
+	}
+	out.CreateVolumePermissions = []*gen.CreateVolumePermission{}
+	if s.Public {
+		out.CreateVolumePermissions = append(out.CreateVolumePermissions, &gen.CreateVolumePermission{Group: new("all")})
+	}
+	for _, u := range s.Users {
+		out.CreateVolumePermissions = append(out.CreateVolumePermissions, &gen.CreateVolumePermission{UserId: &u})
+	}
+	return out, nil
+}
+
+func resetSnapshotAttribute(c *action.Call, in *gen.ResetSnapshotAttributeRequest) (*gen.ResetSnapshotAttributeResult, error) {
+	if name := val(in.Attribute); name != volumePermission {
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Expecting %s.", clip(name), volumePermission)
+	}
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	next := *s
+	next.Users, next.Public = nil, false
+	return &gen.ResetSnapshotAttributeResult{}, store.Snapshots.Put(c.Tx, &next)
+}

@@ -1,0 +1,129 @@
+package ec2
+
+import (
+	"iter"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerSnapshotTiers(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "ModifySnapshotTier", Mutates: true, Resource: "snapshot"}, modifySnapshotTier)
+	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotTier", Mutates: true, Resource: "snapshot"}, restoreSnapshotTier)
+	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotTierStatus", Resource: "snapshot"}, describeSnapshotTiers)
+}
+
+// What can last have become of a snapshot's tier.
+const (
+	tierArchived  = "archival-completed"
+	tierRestored  = "permanent-restore-completed"
+	tierTemporary = "temporary-restore-completed"
+)
+
+// longestRestore is for how many days a snapshot can be restored from the archive.
+const longestRestore = 180
+
+func storageTier(s *model.Snapshot) string {
+	if s.Tier.Archived.IsZero() {
+		return "standard"
+	}
+	return "archive"
+}
+
+func modifySnapshotTier(c *action.Call, in *gen.ModifySnapshotTierRequest) (*gen.ModifySnapshotTierResult, error) {
+	if in.StorageTier == nil {
+		return nil, missing("storageTier")
+	}
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case s.State != model.SnapshotCompleted:
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is %s: the archive takes completed ones.", s.ID, s.State)
+	case !s.Tier.Archived.IsZero():
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier already.", s.ID)
+	}
+	if err := notInBackup(s, "archived"); err != nil {
+		return nil, err
+	}
+	if user := imageWith(c, s.ID); user != nil {
+		return nil, snapshotInUse(c, s, user)
+	}
+	next := *s
+	next.Tier = model.SnapshotTier{Archived: c.Now(), Last: tierArchived, LastAt: c.Now()}
+	next.FastRestores = nil
+	return &gen.ModifySnapshotTierResult{SnapshotId: &s.ID, TieringStartTime: new(c.Now())}, store.Snapshots.Put(c.Tx, &next)
+}
+
+func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*gen.RestoreSnapshotTierResult, error) {
+	permanent, days := val(in.PermanentRestore), val(in.TemporaryRestoreDays)
+	switch {
+	case permanent && in.TemporaryRestoreDays != nil:
+		return nil, apierr.New("InvalidParameterCombination", "A restore is permanent or for temporaryRestoreDays, and not both.")
+	case !permanent && in.TemporaryRestoreDays == nil:
+		return nil, missing("temporaryRestoreDays or permanentRestore")
+	case !permanent && (days < 1 || days > longestRestore):
+		return nil, apierr.New("InvalidParameterValue", "Value (%d) for parameter temporaryRestoreDays is invalid. Expecting 1 to %d.", days, longestRestore)
+	}
+	s, err := ownStoredSnapshot(c, in.SnapshotId)
+	if err != nil {
+		return nil, err
+	}
+	if s.Tier.Archived.IsZero() {
+		return nil, apierr.New("IncorrectState", "The snapshot '%s' is not in the archive tier.", s.ID)
+	}
+	next := *s
+	out := &gen.RestoreSnapshotTierResult{SnapshotId: &s.ID, RestoreStartTime: new(c.Now()), IsPermanentRestore: &permanent}
+	if permanent {
+		next.Tier = model.SnapshotTier{Last: tierRestored, LastAt: c.Now()}
+	} else {
+		next.Tier.Until, next.Tier.Last, next.Tier.LastAt = c.Now().AddDate(0, 0, int(days)), tierTemporary, c.Now()
+		out.RestoreDuration = &days
+	}
+	return out, store.Snapshots.Put(c.Tx, &next)
+}
+
+func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusRequest) (*gen.DescribeSnapshotTierStatusResult, error) {
+	l := listing[*model.Snapshot]{
+		action: "DescribeSnapshotTierStatus", kind: snapshotKind, id: snapshotListing.id, limits: wire.PageLimits{Min: 5, Max: 1000},
+		rows: func(c *action.Call) iter.Seq[*model.Snapshot] {
+			return func(yield func(*model.Snapshot) bool) {
+				for s := range ownedRows(store.Snapshots)(c) {
+					if s.Tier.Last != "" && !yield(s) {
+						return
+					}
+				}
+			}
+		},
+		filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
+			"last-tiering-operation": func(s *model.Snapshot) []string { return stringValue(s.Tier.Last) },
+			"snapshot-id":            func(s *model.Snapshot) []string { return stringValue(s.ID) },
+			"volume-id":              func(s *model.Snapshot) []string { return stringValue(s.Volume) },
+		}},
+	}
+	rows, next, err := l.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: described(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
+		return &gen.SnapshotTierStatus{
+			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: toTags(s.Tags), StorageTier: new(storageTier(s)),
+			LastTieringStartTime: &s.Tier.LastAt, LastTieringProgress: new(int64(100)), LastTieringOperationStatus: &s.Tier.Last,
+			ArchivalCompleteTime: timeOrNil(s.Tier.Archived), RestoreExpiryTime: restoreEnds(s, c.Now()),
+		}
+	}), NextToken: next}, nil
+}
+
+// restoreEnds is when an archived snapshot that can be used no longer can.
+func restoreEnds(s *model.Snapshot, now time.Time) *time.Time {
+	if !now.Before(s.Tier.Until) {
+		return nil
+	}
+	return &s.Tier.Until
+}

@@ -1,0 +1,121 @@
+package ec2
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerCreateSnapshots(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "CreateSnapshots", Mutates: true, Resource: "snapshot"}, a.createSnapshots)
+	wire.Check(r, "CreateSnapshots", checkCreateSnapshots)
+	wire.Awaits(r, "CreateSnapshots", allBegun)
+}
+
+// allBegun reports whether the moment is fixed that a snapshot and others are of.
+func allBegun(c *action.Call, made string) bool {
+	s := store.Snapshots.Get(c, made)
+	if s == nil || s.Moment == "" {
+		return begun(s)
+	}
+	for x := range store.Snapshots.By(c, "account", s.Account) {
+		if x.Moment == s.Moment && !begun(x) {
+			return false
+		}
+	}
+	return true
+}
+
+func checkCreateSnapshots(in *gen.CreateSnapshotsRequest) error {
+	if in.InstanceSpecification == nil || in.InstanceSpecification.InstanceId == nil {
+		return missing("InstanceSpecification.InstanceId")
+	}
+	if err := checkSnapshotDescription(in.Description); err != nil {
+		return err
+	}
+	if in.OutpostArn != nil {
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
+	}
+	if err := oneOf("copyTagsFromSource", in.CopyTagsFromSource, "volume"); err != nil {
+		return err
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	return err
+}
+
+// createSnapshots makes snapshots of an instance's volumes, all of one moment.
+func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*gen.CreateSnapshotsResult, error) {
+	if err := checkCreateSnapshots(in); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	if err != nil {
+		return nil, err
+	}
+	i, err := require(c, instanceKind, store.Instances, *in.InstanceSpecification.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	volumes, err := chosenVolumes(c, i, in.InstanceSpecification)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.moreSnapshots(c, len(volumes)); err != nil {
+		return nil, err
+	}
+	out, moment := &gen.CreateSnapshotsResult{}, ids.New(ids.Snapshot)
+	for _, v := range volumes {
+		s := model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone(), Moment: moment}
+		if in.CopyTagsFromSource != nil {
+			s.Tags = v.Tags.Clone()
+			if s.Tags == nil {
+				s.Tags = model.Tags{}
+			}
+			maps.Copy(s.Tags, tags["snapshot"])
+		}
+		made, err := beginSnapshot(c, v, s)
+		if err != nil {
+			return nil, err
+		}
+		c.Made = made.ID
+		out.Snapshots = append(out.Snapshots, &gen.SnapshotInfo{
+			SnapshotId: &made.ID, VolumeId: &made.Volume, VolumeSize: new(int64(made.SizeGiB)), OwnerId: &made.Account, Description: &made.Description,
+			StartTime: &made.Created, State: new(string(made.State)), Progress: new(strconv.Itoa(made.Progress) + "%"), Encrypted: new(made.KMSKey != ""), Tags: toTags(made.Tags),
+		})
+	}
+	return out, nil
+}
+
+// chosenVolumes are an instance's volumes without those that a request leaves out, the root first.
+func chosenVolumes(c *action.Call, i *model.Instance, in *gen.InstanceSpecification) ([]*model.Volume, error) {
+	data := lifecycle.DataVolumes(c, i)
+	for _, id := range in.ExcludeDataVolumeIds {
+		if err := volumeKind.check(id); err != nil {
+			return nil, err
+		}
+		if id == i.RootVolume {
+			return nil, apierr.New("InvalidParameterValue", "The volume '%s' is the root volume: ExcludeBootVolume leaves it out.", id)
+		}
+		at := slices.IndexFunc(data, func(v *model.Volume) bool { return v.ID == id })
+		if at < 0 {
+			return nil, apierr.New("InvalidParameterValue", "The volume '%s' is not attached to the instance '%s'.", id, i.ID)
+		}
+		data = slices.Delete(data, at, at+1)
+	}
+	if root := store.Volumes.Get(c, i.RootVolume); root != nil && !val(in.ExcludeBootVolume) {
+		data = slices.Insert(data, 0, root)
+	}
+	if len(data) == 0 {
+		return nil, apierr.New("InvalidParameterValue", "The instance '%s' has no volumes besides those that are left out.", i.ID)
+	}
+	return data, nil
+}

@@ -1,0 +1,228 @@
+package ec2
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// An account may ask for maxSpotAtOnce instances in one call, and have maxSpotRequests, counting those that ended lately.
+const maxSpotAtOnce, maxSpotRequests = 100, 10_000
+
+const spotProduct = "Linux/UNIX"
+
+var spotRequests = resource[model.SpotRequest, *model.SpotRequest]{
+	name: "spot-instances-request", kind: spotRequestKind, table: store.SpotRequests,
+	id: func(r *model.SpotRequest) string { return r.ID }, tags: func(r *model.SpotRequest) *model.Tags { return &r.Tags },
+}
+
+func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: spotRequests.name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: spotRequests.name}, describeSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: spotRequests.name}, cancelSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory", Resource: "*"}, a.describeSpotPrices)
+}
+
+// alike copies a value of the API into another type that has members of the same names. Those of other types stay empty.
+func alike[T any](from any) *T {
+	text, _ := json.Marshal(from)
+	return unpacked[T](text)
+}
+
+func unpacked[T any](text []byte) *T {
+	out := new(T)
+	_ = json.Unmarshal(text, out) // this program wrote it
+	return out
+}
+
+// resolveMarket reads a launch's market options.
+func resolveMarket(c *action.Call, l *launch) (err error) {
+	m := l.in.InstanceMarketOptions
+	if m == nil {
+		return nil
+	}
+	o := val(m.SpotOptions)
+	r := &model.SpotRequest{
+		Owned: owner(c), Persistent: val(o.SpotInstanceType) == "persistent", Action: orDefault(o.InstanceInterruptionBehavior, "terminate"),
+		Until: val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.name],
+	}
+	r.MaxPrice, _ = strconv.ParseFloat(val(o.MaxPrice), 64)
+	switch {
+	case !c.Knows(5):
+		return store.ErrUpgrading
+	case orDefault(m.MarketType, "spot") != "spot", val(o.BlockDurationMinutes) != 0, r.Action == "hibernate", l.place.Tenancy == tenancyHost, l.place.Target != "":
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: the one market is Spot, without durations, hibernation, Dedicated Hosts and capacity reservations.")
+	case val(o.MaxPrice) != "" && !(r.MaxPrice > 0 && r.MaxPrice < 1e6):
+		return apierr.New("InvalidParameterValue", "Invalid value '%s' for the maximum price. It is a positive number, such as 0.05.", clip(*o.MaxPrice))
+	case r.Action == "stop" && !r.Persistent:
+		return apierr.New("InvalidParameterCombination", "The request with type 'one-time' is not supported when instanceInterruptionBehavior is set to 'stop'.")
+	}
+	l.spot, l.place.Preference = r, "none"
+	r.Launch, err = json.Marshal(l.in)
+	return cmp.Or(err, oneOf("spotInstanceType", o.SpotInstanceType, "one-time", "persistent"), oneOf("instanceInterruptionBehavior", &r.Action, "terminate", "stop"))
+}
+
+// spareRoom returns for how many Spot instances there is room, in those of some zones that have enough at the request's price.
+func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *InstanceType, zones []string, least int) (map[string]int, error) {
+	out, lowest := map[string]int{}, math.Inf(1)
+	for _, zone := range zones {
+		price := a.spotPrice(c, zone, instanceType.size())
+		lowest = min(lowest, price)
+		if n := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Takes(a.deps.Placement, instanceType.size()); n >= least && pays(r, price) {
+			out[zone] = n
+		}
+	}
+	switch {
+	case !pays(r, lowest):
+		return nil, apierr.New("SpotMaxPriceTooLow", "Your Spot request price of %g is lower than the minimum required Spot request fulfillment price of %f.", r.MaxPrice, lowest)
+	case len(out) == 0:
+		return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "There is no Spot capacity available that matches your request.")
+	}
+	return out, nil
+}
+
+func pays(r *model.SpotRequest, price float64) bool {
+	return r == nil || r.MaxPrice == 0 || price <= r.MaxPrice
+}
+
+// fulfil makes an instance that is being launched the one of a request, if there is any.
+func fulfil(c *action.Call, request *model.SpotRequest, i *model.Instance) error {
+	if request == nil {
+		return nil
+	}
+	r := *request
+	r.ID, r.Instance, r.Zone = cmp.Or(r.ID, ids.New(ids.SpotRequest)), i.ID, i.Zone
+	if i.Spot = (model.Spot{Request: r.ID, Action: r.Action}); !r.Persistent {
+		i.ShutdownAction = "terminate"
+	}
+	return setSpotStatus(c.Tx, &r, model.SpotActive, "fulfilled", "")
+}
+
+// spotAgain checks the start of an instance that is a Spot instance.
+func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *InstanceType) error {
+	if i.Spot.Request == "" {
+		return nil
+	}
+	r := val(store.SpotRequests.Get(c, i.Spot.Request))
+	if !r.Persistent || r.State == model.SpotCancelled {
+		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
+	}
+	if _, err := a.spareRoom(c, &r, instanceType, []string{i.Zone}, 1); err != nil {
+		return err
+	}
+	return fulfil(c, &r, i)
+}
+
+// setSpotStatus writes a request, unless it has that status already.
+func setSpotStatus(tx *store.Tx, r *model.SpotRequest, state, code, message string) error {
+	if r.State == state && r.Code == code {
+		return nil
+	}
+	r.State, r.Code, r.Updated = state, code, tx.Now()
+	r.Message = cmp.Or(message, "The Spot request's status is: "+strings.ReplaceAll(code, "-", " ")+".")
+	return store.SpotRequests.Put(tx, new(*r))
+}
+
+// spotLaunch is the launch of one instance of a request.
+func spotLaunch(in *gen.RequestSpotInstancesRequest) *gen.RunInstancesRequest {
+	run := alike[gen.RunInstancesRequest](in.LaunchSpecification)
+	run.MinCount, run.MaxCount = new(int64(1)), new(int64(1))
+	run.InstanceMarketOptions = &gen.InstanceMarketOptionsRequest{SpotOptions: &gen.SpotMarketOptions{
+		MaxPrice: in.SpotPrice, SpotInstanceType: in.Type, BlockDurationMinutes: in.BlockDurationMinutes, ValidUntil: in.ValidUntil, InstanceInterruptionBehavior: in.InstanceInterruptionBehavior,
+	}}
+	return run
+}
+
+// resolveLater checks a launch that did not come as a call of RunInstances.
+func (a *API) resolveLater(c *action.Call, in *gen.RunInstancesRequest) (*launch, error) {
+	if err := checkRunInstances(in); err != nil {
+		return nil, err
+	}
+	return a.resolve(c, in)
+}
+
+// laterAccess adds what such a launch is about. The caller must be allowed it now: nobody asks when it is made.
+func (a *API) laterAccess(r *accessOf, as string, in *gen.RunInstancesRequest) {
+	if checkRunInstances(in) != nil {
+		return // the action says so
+	}
+	for _, res := range a.resources(r.Call, "RunInstances", in) {
+		res.Action = cmp.Or(res.Action, as)
+		r.out = append(r.out, res)
+	}
+}
+
+func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (*gen.RequestSpotInstancesResult, error) {
+	n := int(orDefault(in.InstanceCount, 1))
+	switch {
+	case val(in.LaunchGroup)+val(in.AvailabilityZoneGroup) != "":
+		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: launch groups and zone groups.")
+	case n < 1 || n > maxSpotAtOnce:
+		return nil, apierr.New("InvalidParameterValue", "InstanceCount must be from 1 to %d.", maxSpotAtOnce)
+	case store.SpotRequests.Count(c, "account", c.Account)+n > maxSpotRequests:
+		return nil, apierr.New("MaxSpotInstanceCountExceeded", "An account may have %d Spot requests, counting those that ended in the last four hours.", maxSpotRequests)
+	}
+	l, err := a.resolveLater(c, spotLaunch(in))
+	if err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, spotRequests.name)
+	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0])); err != nil {
+		return nil, err
+	}
+	out := new(gen.RequestSpotInstancesResult)
+	for range n {
+		r := *l.spot
+		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), val(in.ValidFrom), tags[spotRequests.name]
+		if err := setSpotStatus(c.Tx, &r, model.SpotOpen, "pending-evaluation", ""); err != nil {
+			return nil, err
+		}
+		out.SpotInstanceRequests = append(out.SpotInstanceRequests, toSpotRequest(&r))
+	}
+	return out, nil
+}
+
+func cancelSpotRequests(c *action.Call, in *gen.CancelSpotInstanceRequestsRequest) (*gen.CancelSpotInstanceRequestsResult, error) {
+	if len(in.SpotInstanceRequestIds) > maxSpotAtOnce {
+		return nil, apierr.New("InvalidParameterValue", "At most %d requests can be cancelled at once.", maxSpotAtOnce)
+	}
+	rows, _, err := spotListing.page(c, selection{in.SpotInstanceRequestIds, nil, nil, nil})
+	if err != nil || len(in.SpotInstanceRequestIds) == 0 {
+		return nil, cmp.Or(err, missing("SpotInstanceRequestId"))
+	}
+	out := new(gen.CancelSpotInstanceRequestsResult)
+	for _, row := range rows {
+		r := *row
+		if err := cancelSpot(c.Tx, &r, "canceled-before-fulfillment"); err != nil {
+			return nil, err
+		}
+		out.CancelledSpotInstanceRequests = append(out.CancelledSpotInstanceRequests, &gen.CancelledSpotInstanceRequest{SpotInstanceRequestId: &r.ID, State: &r.State})
+	}
+	return out, nil
+}
+
+// cancelSpot lets an instance that runs go on. One that is stopped could never start again, and is terminated, as on EC2.
+func cancelSpot(tx *store.Tx, r *model.SpotRequest, code string) error {
+	switch i := store.Instances.Get(tx, r.Instance); {
+	case r.State == model.SpotClosed || r.State == model.SpotCancelled:
+		return nil
+	case i != nil && i.Effective() == model.WantRunning:
+		code = "request-canceled-and-instance-running"
+	case i != nil:
+		if err := lifecycle.Terminate(tx, i, false); err != nil {
+			return err
+		}
+	}
+	return setSpotStatus(tx, r, model.SpotCancelled, code, "")
+}

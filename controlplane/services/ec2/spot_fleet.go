@@ -1,0 +1,186 @@
+package ec2
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
+
+var spotFleets = resource[model.Fleet, *model.Fleet]{name: "spot-fleet-request", kind: spotFleetKind, table: store.SpotFleets, id: fleets.id, tags: fleets.tags}
+
+func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
+	name := spotFleets.name
+	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Mutates: true, Resource: name, Partial: "as CreateFleet, and no load balancers"}, a.requestSpotFleet)
+	wire.Handle(r, wire.Spec{Name: "ModifySpotFleetRequest", Mutates: true, Resource: name}, a.modifySpotFleet)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotFleetRequests", Mutates: true, Resource: name}, cancelSpotFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetRequests", Resource: name}, describeSpotFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetInstances", Resource: name}, describeSpotFleetInstances)
+}
+
+func isSpotFleet(id string) bool { return strings.HasPrefix(id, ids.SpotFleet+"-") }
+
+func fleetTable(id string) *store.Table[model.Fleet] {
+	if isSpotFleet(id) {
+		return store.SpotFleets
+	}
+	return store.Fleets
+}
+
+func spotFleetOptions(in *gen.SpotFleetRequestConfigData) (out []fleetOption) {
+	for _, c := range in.LaunchTemplateConfigs {
+		options := fleetOptions([]*gen.FleetLaunchTemplateConfigRequest{alike[gen.FleetLaunchTemplateConfigRequest](c)})
+		for n, o := range c.Overrides {
+			options[n].MaxPrice = o.SpotPrice
+		}
+		out = append(out, options...)
+	}
+	for _, s := range in.LaunchSpecifications {
+		o := fleetOption{inline: alike[gen.RunInstancesRequest](s)}
+		o.inline.SecurityGroups = nil // here they are structures, and not names
+		for _, g := range s.SecurityGroups {
+			if g.GroupId != nil {
+				o.inline.SecurityGroupIds = append(o.inline.SecurityGroupIds, *g.GroupId)
+			} else {
+				o.inline.SecurityGroups = append(o.inline.SecurityGroups, val(g.GroupName))
+			}
+		}
+		o.MaxPrice, o.WeightedCapacity, o.InstanceRequirements = s.SpotPrice, s.WeightedCapacity, *alike[*gen.InstanceRequirementsRequest](s.InstanceRequirements)
+		for subnet := range strings.SplitSeq(val(s.SubnetId), ",") { // one specification may name several
+			o.SubnetId = str(strings.TrimSpace(subnet))
+			out = append(out, o)
+		}
+	}
+	for n := range out {
+		out[n].MaxPrice = cmp.Or(out[n].MaxPrice, in.SpotPrice)
+	}
+	return out
+}
+
+var spotStrategies = map[string]string{"capacityOptimized": "capacity-optimized", "capacityOptimizedPrioritized": "capacity-optimized-prioritized", "priceCapacityOptimized": "price-capacity-optimized"}
+
+// setSpotFleet fills in a request's defaults, and makes the fleet's of it.
+func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequestConfigData) (err error) {
+	in.AllocationStrategy, in.OnDemandAllocationStrategy = cmp.Or(in.AllocationStrategy, new("lowestPrice")), cmp.Or(in.OnDemandAllocationStrategy, new("lowestPrice"))
+	in.Type, in.InstanceInterruptionBehavior, in.ExcessCapacityTerminationPolicy = cmp.Or(in.Type, new("maintain")), cmp.Or(in.InstanceInterruptionBehavior, new("terminate")), cmp.Or(in.ExcessCapacityTerminationPolicy, new("Default"))
+	in.ReplaceUnhealthyInstances, in.TerminateInstancesWithExpiration, in.OnDemandTargetCapacity = new(val(in.ReplaceUnhealthyInstances)), new(val(in.TerminateInstancesWithExpiration)), new(val(in.OnDemandTargetCapacity))
+	excess := map[string]string{"default": "termination", "notermination": "no-termination"}[strings.ToLower(*in.ExcessCapacityTerminationPolicy)]
+	switch {
+	case len(in.LaunchSpecifications) > 0 && len(in.LaunchTemplateConfigs) > 0, *in.Type == "instant", excess == "":
+		return apierr.New("InvalidSpotFleetRequestConfig", "A Spot fleet has launch specifications or launch templates, is of the type request or maintain, and its policy for excess capacity is default or noTermination.")
+	case in.LoadBalancersConfig != nil:
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: load balancers of a Spot fleet. Use an Auto Scaling group.")
+	}
+	if f.Config, err = json.Marshal(in); err != nil {
+		return apierr.New("InvalidParameterValue", "Weights and priorities must be finite.")
+	}
+	return a.setFleet(c, f, &gen.CreateFleetRequest{
+		Type: in.Type, ValidFrom: in.ValidFrom, ValidUntil: in.ValidUntil, ExcessCapacityTerminationPolicy: &excess,
+		ReplaceUnhealthyInstances: in.ReplaceUnhealthyInstances, TerminateInstancesWithExpiration: in.TerminateInstancesWithExpiration,
+		TargetCapacitySpecification: &gen.TargetCapacitySpecificationRequest{TotalTargetCapacity: in.TargetCapacity, OnDemandTargetCapacity: in.OnDemandTargetCapacity, TargetCapacityUnitType: in.TargetCapacityUnitType},
+		OnDemandOptions:             &gen.OnDemandOptionsRequest{AllocationStrategy: in.OnDemandAllocationStrategy, MaxTotalPrice: in.OnDemandMaxTotalPrice},
+		SpotOptions: &gen.SpotOptionsRequest{
+			AllocationStrategy: new(cmp.Or(spotStrategies[*in.AllocationStrategy], *in.AllocationStrategy)), InstanceInterruptionBehavior: in.InstanceInterruptionBehavior,
+			MaxTotalPrice: in.SpotMaxTotalPrice, MaintenanceStrategies: *alike[*gen.FleetSpotMaintenanceStrategiesRequest](in.SpotMaintenanceStrategies),
+		},
+	})
+}
+
+func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequest) (*gen.RequestSpotFleetResponse, error) {
+	in := new(*request.SpotFleetRequestConfig)
+	tags, err := parseTagSpecs(in.TagSpecifications, spotFleets.name)
+	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: owner(c), Created: c.Now(), Tags: tags[spotFleets.name]}
+	if err := cmp.Or(err, a.setSpotFleet(c, f, in)); err != nil {
+		return nil, err
+	}
+	for other := range ownedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
+		if val(in.ClientToken) != "" && val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
+			return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &other.ID}, nil
+		}
+	}
+	if store.SpotFleets.Count(c, "account", c.Account) >= maxFleets {
+		return nil, apierr.New("MaxSpotFleetRequestCountExceeded", "An account may have %d Spot fleets, counting those that ended in the last four hours.", maxFleets)
+	}
+	return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &f.ID}, store.SpotFleets.Put(c.Tx, f)
+}
+
+// getSpotFleet returns a copy of one of the caller's.
+func getSpotFleet(c *action.Call, id string) (*model.Fleet, error) {
+	if f, ok := ownedByID(store.SpotFleets)(c, id); ok {
+		return new(*f), nil
+	}
+	return nil, cmp.Or(spotFleetKind.check(id), spotFleetKind.missing(id))
+}
+
+func (a *API) modifySpotFleet(c *action.Call, in *gen.ModifySpotFleetRequestRequest) (*gen.ModifySpotFleetRequestResponse, error) {
+	f, err := getSpotFleet(c, *in.SpotFleetRequestId)
+	if err != nil {
+		return nil, err
+	}
+	next := unpacked[gen.SpotFleetRequestConfigData](f.Config)
+	if val(next.Type) != "maintain" || !f.Deleted.IsZero() {
+		return nil, apierr.New("FleetNotInModifiableState", "Only an active Spot fleet of the type maintain can be modified.")
+	}
+	overlay(next, alike[gen.SpotFleetRequestConfigData](in))
+	if err := a.setSpotFleet(c, f, next); err != nil {
+		return nil, err
+	}
+	return &gen.ModifySpotFleetRequestResponse{Return: new(true)}, store.SpotFleets.Put(c.Tx, f)
+}
+
+func spotFleetState(r store.Reader, f *model.Fleet) *string {
+	return new(strings.Replace(fleetState(r, f), "deleted", "cancelled", 1))
+}
+
+func cancelSpotFleets(c *action.Call, in *gen.CancelSpotFleetRequestsRequest) (*gen.CancelSpotFleetRequestsResponse, error) {
+	if len(in.SpotFleetRequestIds) > 100 {
+		return nil, apierr.New("InvalidParameterValue", "At most 100 Spot fleets can be cancelled at once.")
+	}
+	out := &gen.CancelSpotFleetRequestsResponse{SuccessfulFleetRequests: []*gen.CancelSpotFleetRequestsSuccessItem{}, UnsuccessfulFleetRequests: []*gen.CancelSpotFleetRequestsErrorItem{}}
+	for _, id := range in.SpotFleetRequestIds {
+		f, err := getSpotFleet(c, id)
+		if err != nil {
+			code := map[bool]string{true: "fleetRequestIdDoesNotExist", false: "fleetRequestIdMalformed"}[ids.Valid(ids.SpotFleet, id)]
+			out.UnsuccessfulFleetRequests = append(out.UnsuccessfulFleetRequests, &gen.CancelSpotFleetRequestsErrorItem{SpotFleetRequestId: new(clip(id)), Error: &gen.CancelSpotFleetRequestsError{Code: &code, Message: new("There is no such Spot fleet.")}})
+			continue
+		}
+		was := spotFleetState(c, f)
+		f.Deleted, f.Ends = c.Now(), f.Ends || *in.TerminateInstances
+		if err := store.SpotFleets.Put(c.Tx, f); err != nil {
+			return nil, err
+		}
+		out.SuccessfulFleetRequests = append(out.SuccessfulFleetRequests, &gen.CancelSpotFleetRequestsSuccessItem{SpotFleetRequestId: &id, PreviousSpotFleetRequestState: was, CurrentSpotFleetRequestState: spotFleetState(c, f)})
+	}
+	return out, nil
+}
+
+func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest) (*gen.DescribeSpotFleetRequestsResponse, error) {
+	rows, next, err := spotFleets.listing("DescribeSpotFleetRequests", wire.FilterTable[*model.Fleet]{}, wire.PageLimits{Min: 1, Max: 1000}).page(c, selection{in.SpotFleetRequestIds, nil, in.MaxResults, in.NextToken})
+	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: described(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
+		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
+		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
+		for _, s := range config.LaunchSpecifications {
+			s.SpotPrice = new(val(s.SpotPrice)) // Terraform's provider ends without it
+		}
+		config.InstancePoolsToUseCount = cmp.Or(config.InstancePoolsToUseCount, new(int64(1)))
+		return &gen.SpotFleetRequestConfig{SpotFleetRequestId: &f.ID, SpotFleetRequestState: spotFleetState(c, f), ActivityStatus: fleet.ActivityStatus, CreateTime: &f.Created, SpotFleetRequestConfig: config, Tags: fleet.Tags}
+	})}, err
+}
+
+func describeSpotFleetInstances(c *action.Call, in *gen.DescribeSpotFleetInstancesRequest) (*gen.DescribeSpotFleetInstancesResponse, error) {
+	f, err := getSpotFleet(c, *in.SpotFleetRequestId)
+	if err != nil {
+		return nil, err
+	}
+	rows, next, err := activeInstances(c, "DescribeSpotFleetInstances", f, selection{nil, nil, in.MaxResults, in.NextToken})
+	return &gen.DescribeSpotFleetInstancesResponse{SpotFleetRequestId: &f.ID, ActiveInstances: rows, NextToken: next}, err
+}

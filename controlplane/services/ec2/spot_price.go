@@ -1,0 +1,106 @@
+package ec2
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// A zone's price changes by at least priceStep, at most once in priceEvery. Its last keptPrices are kept.
+const priceStep, priceEvery, keptPrices = 0.05, 10 * time.Minute, 1000
+
+// priceAt is a share of what an hour costs on demand. Nobody is billed: the figures are near EC2's so that maximum prices made for there make sense.
+func priceAt(share float64, size lifecycle.Size) float64 {
+	return math.Round(1e6*share*(0.001*float64(size.VCPUs)+0.01*float64(size.MemoryMiB)/1024)) / 1e6
+}
+
+// prices returns a zone's history. It is written while the region has Spot requests; else the present use gives the last price.
+func (a *API) prices(c *action.Call, zone string) []model.PricePoint {
+	history := val(store.SpotPrices.Get(c, zone)).History
+	if len(history) > 0 && store.SpotRequests.Has(c, "region", c.Region) {
+		return history
+	}
+	return append(slices.Clip(history), model.PricePoint{At: c.Now().Truncate(priceEvery), Share: lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Price()})
+}
+
+func (a *API) spotPrice(c *action.Call, zone string, size lifecycle.Size) float64 {
+	history := a.prices(c, zone)
+	return priceAt(history[len(history)-1].Share, size)
+}
+
+func notePrice(tx *store.Tx, zone string, share float64) error {
+	history := val(store.SpotPrices.Get(tx, zone)).History
+	if n := len(history) - 1; n >= 0 && (math.Abs(share/history[n].Share-1) < priceStep || tx.Now().Sub(history[n].At) < priceEvery) {
+		return nil
+	}
+	return store.SpotPrices.Put(tx, &model.SpotPrice{ID: zone, History: append(slices.Clip(history[max(0, len(history)+1-keptPrices):]), model.PricePoint{At: tx.Now(), Share: share})})
+}
+
+func (a *API) zonesOf(region string) (out []string) {
+	for _, r := range a.deps.Regions {
+		for _, z := range r.Zones {
+			if r.Name == region {
+				out = append(out, z.Name)
+			}
+		}
+	}
+	return out
+}
+
+func priceKey(p *gen.SpotPrice) string {
+	return fmt.Sprintf("%020d %s %s", math.MaxInt64-p.Timestamp.Unix(), *p.AvailabilityZone, val(p.InstanceType))
+}
+
+// describeSpotPrices lists the newest first, down to the one that was in force at the start time.
+func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistoryRequest) (*gen.DescribeSpotPriceHistoryResult, error) {
+	shares := map[*gen.SpotPrice]float64{}
+	linux := len(in.ProductDescriptions) == 0 || slices.ContainsFunc(in.ProductDescriptions, func(s string) bool { return strings.HasPrefix(s, spotProduct) })
+	for _, zone := range a.zonesOf(c.Region) {
+		for _, p := range slices.Backward(a.prices(c, zone)) {
+			if linux && orDefault(in.AvailabilityZone, zone) == zone && !p.At.After(orDefault(in.EndTime, p.At)) {
+				shares[&gen.SpotPrice{AvailabilityZone: &zone, Timestamp: &p.At, ProductDescription: new(spotProduct)}] = p.Share
+			}
+			if !p.At.After(val(in.StartTime)) {
+				break
+			}
+		}
+	}
+	types := slices.DeleteFunc(slices.Clone(a.deps.Types.All()), func(t *InstanceType) bool {
+		return len(in.InstanceTypes) > 0 && !slices.Contains(in.InstanceTypes, t.Name)
+	})
+	slices.SortFunc(types, func(x, y *InstanceType) int { return cmp.Compare(x.Name, y.Name) })
+	all := func(yield func(*gen.SpotPrice) bool) {
+		for _, change := range slices.SortedFunc(maps.Keys(shares), func(x, y *gen.SpotPrice) int { return cmp.Compare(priceKey(x), priceKey(y)) }) {
+			for _, t := range types {
+				p := *change
+				if p.InstanceType, p.SpotPrice = &t.Name, new(fmt.Sprintf("%f", priceAt(shares[change], t.size()))); !yield(&p) {
+					return
+				}
+			}
+		}
+	}
+	rows, next, err := (&listing[*gen.SpotPrice]{
+		action: "DescribeSpotPriceHistory", rows: func(*action.Call) iter.Seq[*gen.SpotPrice] { return all }, id: priceKey, limits: wire.PageLimits{Min: 1, Max: 1000},
+		filters: wire.FilterTable[*gen.SpotPrice]{Fields: map[string]func(*gen.SpotPrice) []string{
+			"availability-zone":    func(p *gen.SpotPrice) []string { return stringValue(*p.AvailabilityZone) },
+			"availability-zone-id": func(p *gen.SpotPrice) []string { return stringValue(model.ZoneID(*p.AvailabilityZone)) },
+			"timestamp":            func(p *gen.SpotPrice) []string { return timeStr(*p.Timestamp) },
+			"instance-type":        func(p *gen.SpotPrice) []string { return stringValue(*p.InstanceType) },
+			"spot-price":           func(p *gen.SpotPrice) []string { return stringValue(*p.SpotPrice) },
+			"product-description":  always[*gen.SpotPrice](spotProduct),
+		}},
+	}).page(c, selection{nil, in.Filters, cmp.Or(in.MaxResults, new(int64(1000))), in.NextToken})
+	return &gen.DescribeSpotPriceHistoryResult{SpotPriceHistory: append([]*gen.SpotPrice{}, rows...), NextToken: next}, err
+}

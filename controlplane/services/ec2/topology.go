@@ -1,0 +1,83 @@
+package ec2
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"iter"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func (a *API) registerTopology(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTopology", Resource: "instance"}, describeTopology)
+}
+
+var topologyListing = &listing[*instanceRow]{
+	action: "DescribeInstanceTopology", kind: instanceKind, rows: instanceListing.rows, get: instanceListing.get, id: instanceListing.id,
+	filters: wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
+		"availability-zone": func(i *instanceRow) []string { return stringValue(i.Zone) },
+		"instance-type":     func(i *instanceRow) []string { return stringValue(i.Type) },
+		"zone-id":           func(i *instanceRow) []string { return stringValue(model.ZoneID(i.Zone)) },
+	}},
+	limits: wire.PageLimits{Min: 1, Max: 100, NotWithIDs: "instanceIds"},
+}
+
+// describeTopology says which of the caller's running instances are near each other.
+func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (*gen.DescribeInstanceTopologyResult, error) {
+	var groups []string
+	for _, name := range in.GroupNames {
+		g := store.PlacementGroups.First(c, "name", store.Key(c.Account, c.Region, name))
+		if g == nil {
+			return nil, noGroup(name)
+		}
+		groups = append(groups, g.ID)
+	}
+	l := *topologyListing
+	wanted := func(i *instanceRow) bool {
+		return i.state == model.StateRunning && (groups == nil || slices.Contains(groups, i.Placement.GroupID))
+	}
+	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
+		return func(yield func(*instanceRow) bool) {
+			for i := range topologyListing.rows(c) {
+				if wanted(i) && !yield(i) {
+					return
+				}
+			}
+		}
+	}
+	if in.MaxResults == nil && len(in.InstanceIds) == 0 {
+		in.MaxResults = new(int64(20)) // EC2's
+	}
+	rows, next, err := l.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	rows = slices.DeleteFunc(rows, func(i *instanceRow) bool { return !wanted(i) })
+	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: described(rows, toTopology)}, nil
+}
+
+// toTopology shows where an instance is, from the top: its zone, rack and host. The nodes have names
+// of the account's own, so that nobody learns of others' neighbours.
+func toTopology(i *instanceRow) *gen.InstanceTopology {
+	rack := ""
+	if h := store.Hosts.Get(i.r, i.boot.Host); h != nil {
+		rack = h.Rack
+	}
+	out := &gen.InstanceTopology{InstanceId: &i.ID, InstanceType: &i.Type, AvailabilityZone: &i.Zone, ZoneId: new(model.ZoneID(i.Zone)), NetworkNodes: []string{
+		networkNode(i.Account, i.Zone), networkNode(i.Account, i.Zone, rack), networkNode(i.Account, i.Zone, rack, i.boot.Host),
+	}}
+	if g := store.PlacementGroups.Get(i.r, i.Placement.GroupID); g != nil {
+		out.GroupName = &g.Name
+	}
+	return out
+}
+
+func networkNode(parts ...string) string {
+	sum := sha256.Sum256([]byte(store.Key(parts...)))
+	return "nn-" + hex.EncodeToString(sum[:])[:17]
+}

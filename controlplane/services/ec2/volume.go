@@ -1,0 +1,105 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// defaultVolumeType is what launches make by default.
+const defaultVolumeType = "gp3"
+
+func (a *API) registerVolumes(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumes", Resource: "volume"}, a.describeVolumes)
+	a.registerVolumeChanges(r)
+	a.registerVolumeAttachments(r)
+	a.registerVolumeModifications(r)
+	a.registerVolumeStatus(r)
+	a.registerRootTasks(r)
+	a.registerEncryption(r)
+}
+
+var volumes = resource[model.Volume, *model.Volume]{
+	name: "volume", kind: volumeKind, table: store.Volumes,
+	id: func(v *model.Volume) string { return v.ID }, tags: func(v *model.Volume) *model.Tags { return &v.Tags },
+}
+
+var volumeListing = volumes.listing("DescribeVolumes",
+	wire.FilterTable[*model.Volume]{
+		Fields: map[string]func(*model.Volume) []string{
+			"attachment.attach-time": ifInstance(func(v *model.Volume) []string { return timeStr(v.Attached) }),
+			"attachment.delete-on-termination": ifInstance(func(v *model.Volume) []string {
+				return boolStr(v.DeleteOnTermination)
+			}),
+			"attachment.device":      ifInstance(func(v *model.Volume) []string { return stringValue(v.Device) }),
+			"attachment.instance-id": ifInstance(func(v *model.Volume) []string { return stringValue(v.Instance) }),
+			"attachment.status":      ifInstance(func(v *model.Volume) []string { return stringValue(v.AttachmentState()) }),
+			"availability-zone":      func(v *model.Volume) []string { return stringValue(v.Zone) },
+			"availability-zone-id":   func(v *model.Volume) []string { return stringValue(model.ZoneID(v.Zone)) },
+			"create-time":            func(v *model.Volume) []string { return timeStr(v.Created) },
+			"encrypted":              func(v *model.Volume) []string { return boolStr(v.KMSKey != "") },
+			"fast-restored":          func(*model.Volume) []string { return boolStr(false) },
+			"multi-attach-enabled":   func(*model.Volume) []string { return boolStr(false) },
+			"operator.managed":       func(*model.Volume) []string { return boolStr(false) },
+			"operator.principal":     noValue[*model.Volume],
+			"size":                   func(v *model.Volume) []string { return intStr(v.SizeGiB) },
+			"snapshot-id":            func(v *model.Volume) []string { return stringValue(v.SnapshotID) },
+			"status":                 func(v *model.Volume) []string { return stringValue(string(v.State)) },
+			"volume-id":              func(v *model.Volume) []string { return stringValue(v.ID) },
+			"volume-type":            func(v *model.Volume) []string { return stringValue(v.Type) },
+		},
+		Tags: func(v *model.Volume) map[string]string { return v.Tags },
+	},
+	wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"})
+
+func ifInstance(get func(*model.Volume) []string) func(*model.Volume) []string {
+	return func(v *model.Volume) []string {
+		if v.Instance == "" {
+			return nil
+		}
+		return get(v)
+	}
+}
+
+func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*gen.DescribeVolumesResult, error) {
+	rows, next, err := volumeListing.page(c, selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DescribeVolumesResult{Volumes: make([]*gen.Volume, 0, len(rows)), NextToken: next}
+	for _, v := range rows {
+		out.Volumes = append(out.Volumes, toVolume(v))
+	}
+	return out, nil
+}
+
+func toVolume(v *model.Volume) *gen.Volume {
+	out := &gen.Volume{
+		Attachments: []*gen.VolumeAttachment{}, AvailabilityZone: &v.Zone, CreateTime: &v.Created, Encrypted: new(v.KMSKey != ""), KmsKeyId: str(v.KMSKey),
+		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: toTags(v.Tags),
+		VolumeType: &v.Type, MultiAttachEnabled: new(false),
+	}
+	iops, throughput := v.Rates()
+	out.Iops, out.Throughput = rate(iops), rate(throughput)
+	if v.Instance != "" {
+		out.Attachments = append(out.Attachments, toVolumeAttachment(v))
+	}
+	return out
+}
+
+// rate shows a rate; a type that EC2 shows none of has no element for it.
+func rate(n int) *int64 {
+	if n == 0 {
+		return nil
+	}
+	return new(int64(n))
+}
+
+func toVolumeAttachment(v *model.Volume) *gen.VolumeAttachment {
+	return &gen.VolumeAttachment{
+		AttachTime: &v.Attached, Device: &v.Device, InstanceId: &v.Instance, State: new(v.AttachmentState()),
+		VolumeId: &v.ID, DeleteOnTermination: &v.DeleteOnTermination,
+	}
+}

@@ -1,0 +1,159 @@
+package ec2
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// maxAttachments is how many volumes and network interfaces an instance has at most, as most
+// types of EC2 (EC2 user guide, "Amazon EBS volume limits for Amazon EC2 instances").
+const maxAttachments = 28
+
+func (a *API) registerVolumeAttachments(r *wire.Registry[*action.Call]) {
+	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "volume", Mutates: true} }
+	wire.Handle(r, spec("AttachVolume"), a.attachVolume)
+	wire.Check(r, "AttachVolume", func(in *gen.AttachVolumeRequest) error { return checkDevice(val(in.Device)) })
+	wire.Handle(r, spec("DetachVolume"), a.detachVolume)
+}
+
+// deviceNames are those that EC2 takes for volumes of instances with hardware virtualisation.
+var deviceNames = regexp.MustCompile(`^(/dev/)?(sd[a-z]|sda1|xvd[a-z]|xvd[b-d][a-z])$`)
+
+func checkDevice(name string) error {
+	if !deviceNames.MatchString(name) {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter device is invalid. %s is not a valid EBS device name.", clip(name), clip(name))
+	}
+	return nil
+}
+
+// attachmentPoint is the same for all names of one place: /dev/sdf, xvdf.
+func attachmentPoint(device string) string {
+	name := strings.TrimPrefix(device, "/dev/")
+	if name == "sda1" {
+		name = "sda"
+	}
+	if rest, ok := strings.CutPrefix(name, "sd"); ok {
+		return "xvd" + rest
+	}
+	return name
+}
+
+func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.VolumeAttachment, error) {
+	if !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	v, err := volumes.require(c, in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	i, err := getInstance(c, in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case v.Instance != "" && v.State != model.VolumeDeleting:
+		return nil, apierr.New("VolumeInUse", "%s is already attached to an instance", v.ID)
+	case v.State != model.VolumeAvailable:
+		return nil, apierr.New("IncorrectState", "Volume '%s' is '%s', not 'available'.", v.ID, v.State)
+	case v.Zone != i.Zone:
+		return nil, apierr.New("InvalidVolume.ZoneMismatch", "The volume '%s' is not in the same availability zone as instance '%s'", v.ID, i.ID)
+	case i.state != model.StateRunning && i.state != model.StateStopped:
+		return nil, apierr.New("IncorrectState", "Instance '%s' is '%s', not 'running' or 'stopped'.", i.ID, i.state.Name)
+	}
+	if err := a.takesVolume(i, v, *in.Device); err != nil {
+		return nil, err
+	}
+	if err := opensVolume(c, v); err != nil {
+		return nil, err
+	}
+	v, err = lifecycle.AttachVolume(c.Tx, v, i.Instance, *in.Device)
+	if err != nil {
+		return nil, err
+	}
+	out := toVolumeAttachment(v)
+	out.State = new(model.Attaching)
+	return out, nil
+}
+
+// takesVolume refuses a volume that an instance cannot have at a device.
+func (a *API) takesVolume(i *instanceRow, v *model.Volume, device string) error {
+	have := slices.Collect(i.volumes())
+	for _, other := range have {
+		if attachmentPoint(other.Device) == attachmentPoint(device) {
+			return apierr.New("InvalidParameterValue", "Invalid value '%s' for unixDevice. Attachment point %s is already in use", device, device)
+		}
+	}
+	if len(have)+len(i.Interfaces) >= maxAttachments {
+		return apierr.New("AttachmentLimitExceeded", "Instance '%s' has %d volumes and network interfaces attached, which is the limit.", i.ID, len(have)+len(i.Interfaces))
+	}
+	if i.state != model.StateRunning {
+		return a.startsWith(i, v)
+	}
+	h := store.Hosts.Get(i.r, i.boot.Host)
+	switch {
+	case h == nil:
+		return apierr.New("IncorrectState", "The host of instance '%s' was lost.", i.ID)
+	case h.Disks == 0:
+		return apierr.New("UnsupportedOperation", "The host of instance '%s' runs a program from before there were volumes besides the root: it is to be upgraded.", i.ID)
+	case len(have) >= h.Disks:
+		return apierr.New("AttachmentLimitExceeded", "Instance '%s' has %d volumes attached, which is the limit.", i.ID, len(have))
+	case !lifecycle.CanBring(i.r, v, h.ID):
+		return farVolume(v, i)
+	}
+	return nil
+}
+
+// startsWith refuses a volume with which a stopped instance could start nowhere.
+func (a *API) startsWith(i *instanceRow, v *model.Volume) error {
+	for _, hosts := range lifecycle.HostsToStart(i.r, i.Instance) {
+		if hosts == nil || slices.ContainsFunc(hosts, func(h string) bool { return lifecycle.CanBring(i.r, v, h) }) {
+			return nil
+		}
+	}
+	return farVolume(v, i)
+}
+
+// farVolume is the error for a volume whose file cannot be brought to the instance's host.
+func farVolume(v *model.Volume, i *instanceRow) error {
+	return apierr.New("UnsupportedOperation", "The content of volume '%s' is on another host than instance '%s', and one of the two hosts is down, is to be upgraded, keeps its volumes in Ceph, or has no way to others. Attach it to an instance that is on its host.", v.ID, i.ID)
+}
+
+func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.VolumeAttachment, error) {
+	v, err := volumes.require(c, in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	notThere := func(what, name string) error {
+		return apierr.New("InvalidAttachment.NotFound", "Volume '%s' is not attached to %s '%s'.", v.ID, what, clip(name))
+	}
+	switch {
+	case v.Instance == "" || v.State == model.VolumeDeleting:
+		return nil, apierr.New("IncorrectState", "Volume '%s' is in the '%s' state.", v.ID, v.State)
+	case in.InstanceId != nil && *in.InstanceId != v.Instance:
+		return nil, notThere("instance", *in.InstanceId)
+	case in.Device != nil && attachmentPoint(*in.Device) != attachmentPoint(v.Device):
+		return nil, notThere("device", *in.Device)
+	}
+	i, err := getInstance(c, &v.Instance)
+	if err != nil {
+		return nil, err
+	}
+	if i.RootVolume == v.ID && i.state != model.StateStopped {
+		return nil, apierr.New("OperationNotPermitted", "Unable to detach root volume '%s' from instance '%s'", v.ID, i.ID)
+	}
+	if err := notHibernated(c, i.ID); err != nil {
+		return nil, err
+	}
+	out := toVolumeAttachment(v)
+	out.State = new(model.Detaching)
+	return out, lifecycle.DetachVolume(c.Tx, v, val(in.Force))
+}

@@ -1,0 +1,168 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// oldVolumeType is what CreateVolume makes by default; launches make gp3.
+const oldVolumeType = "gp2"
+
+func (a *API) registerVolumeChanges(r *wire.Registry[*action.Call]) {
+	spec := func(name, partial string) wire.Spec {
+		return wire.Spec{Name: name, Resource: "volume", Mutates: true, Partial: partial}
+	}
+	wire.Handle(r, spec("CreateVolume", "no Multi-Attach"), a.createVolume)
+	wire.Check(r, "CreateVolume", checkCreateVolume)
+	wire.Handle(r, spec("DeleteVolume", ""), a.deleteVolume)
+}
+
+// checkCreateVolume looks at all that a request says by itself.
+func checkCreateVolume(in *gen.CreateVolumeRequest) error {
+	kind := orDefault(in.VolumeType, oldVolumeType)
+	switch {
+	case in.Size == nil && in.SnapshotId == nil:
+		return apierr.New("MissingParameter", "The request must contain the parameter size/snapshot")
+	case in.SnapshotId != nil && !ids.Valid(ids.Snapshot, *in.SnapshotId):
+		return snapshotKind.check(*in.SnapshotId)
+	case val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
+		return apierr.New("InvalidParameterCombination", "The parameter multiAttachEnabled is not supported for %s volumes.", kind)
+	case val(in.MultiAttachEnabled):
+		return noMultiAttach()
+	case in.OutpostArn != nil:
+		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Outposts.")
+	}
+	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
+		return err
+	}
+	if _, err := parseTagSpecs(in.TagSpecifications, "volume"); err != nil {
+		return err
+	}
+	rates := shapeRequest{in.Iops, in.Throughput}
+	if in.Size == nil {
+		return checkRates(kind, rates)
+	}
+	_, err := shapeOf(kind, *in.Size, rates)
+	return err
+}
+
+func noMultiAttach() error {
+	return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Multi-Attach. A volume has one writer: attach it to one instance, and share it from there by NFS or iSCSI.")
+}
+
+// content is what a volume begins as.
+type content struct {
+	snapshot string
+	digest   string // of the image whose root the snapshot stands for
+	sizeGiB  int
+}
+
+// snapshotContent returns what a snapshot that the caller may use has.
+func snapshotContent(c *action.Call, id string) (content, error) {
+	if err := snapshotKind.check(id); err != nil {
+		return content{}, err
+	}
+	for i := range imagesOf(c) {
+		if i.SnapshotID == id && i.Digest != "" {
+			return content{id, i.Digest, sizeGiB(i.Image)}, nil
+		}
+	}
+	s := store.Snapshots.Get(c, id)
+	switch {
+	case s == nil || !usable(c, s, c.Region):
+		return content{}, snapshotKind.missing(id)
+	case s.Tier.Away(c.Now()):
+		return content{}, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", id)
+	case s.State != model.SnapshotCompleted:
+		return content{}, apierr.New("IncorrectState", "The snapshot '%s' is %s: a volume needs it to be 'completed'.", id, s.State)
+	}
+	return content{id, "", s.SizeGiB}, nil
+}
+
+func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Volume, error) {
+	if err := checkCreateVolume(in); err != nil {
+		return nil, err
+	}
+	if !c.Knows(2) { // servers of before would take it for a root without an image
+		return nil, store.ErrUpgrading
+	}
+	var from content
+	if in.SnapshotId != nil {
+		var err error
+		if from, err = snapshotContent(c, *in.SnapshotId); err != nil {
+			return nil, err
+		}
+	}
+	zone, err := a.volumeZone(c, val(in.AvailabilityZone))
+	if err != nil {
+		return nil, err
+	}
+	size := orDefault(in.Size, int64(from.sizeGiB))
+	if size < int64(from.sizeGiB) {
+		return nil, apierr.New("InvalidParameterValue", "Volume of size %dGB is smaller than snapshot '%s', expect size >= %dGB", size, from.snapshot, from.sizeGiB)
+	}
+	shape, err := shapeOf(orDefault(in.VolumeType, oldVolumeType), size, shapeRequest{in.Iops, in.Throughput})
+	if err != nil {
+		return nil, err
+	}
+	if err := a.withinRegion(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return count(ownedRows(store.Volumes)(c), nil) }); err != nil {
+		return nil, err
+	}
+	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
+		return nil, err
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "volume")
+	if err != nil {
+		return nil, err
+	}
+	row := model.Volume{ID: ids.New(ids.Volume), Owned: owner(c), Zone: zone, ImageDigest: from.digest, SnapshotID: from.snapshot, Tags: tags["volume"].Clone()}
+	setShape(&row, shape)
+	of := store.Snapshots.Get(c, from.snapshot)
+	k, err := a.under(c, encryptionOf(in.Encrypted, in.KmsKeyId), of, false)
+	if err != nil {
+		return nil, err
+	}
+	if row.DataKey, err = a.dataKey(c, k, of); err != nil {
+		return nil, err
+	}
+	if k != nil {
+		row.KMSKey = k.ARN()
+	}
+	v, err := lifecycle.CreateVolume(c.Tx, row)
+	if err != nil {
+		return nil, err
+	}
+	c.Made = v.ID
+	out := toVolume(v)
+	out.State = new(string(model.VolumeCreating)) // as EC2 answers, whatever it is a moment later
+	return out, nil
+}
+
+// volumeZone returns the zone that a volume is to be in.
+func (a *API) volumeZone(c *action.Call, name string) (string, error) {
+	if region := a.region(c.Region); region != nil {
+		for _, z := range region.Zones {
+			if z.Name == name {
+				return name, nil
+			}
+		}
+	}
+	return "", apierr.New("InvalidZone.NotFound", "The zone '%s' does not exist.", clip(name))
+}
+
+func (a *API) deleteVolume(c *action.Call, in *gen.DeleteVolumeRequest) (*gen.DeleteVolumeResult, error) {
+	v, err := volumes.require(c, in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	if v.Instance != "" && v.State != model.VolumeDeleting {
+		return nil, apierr.New("VolumeInUse", "Volume %s is currently attached to %s", v.ID, v.Instance)
+	}
+	return &gen.DeleteVolumeResult{}, lifecycle.DeleteVolume(c.Tx, v)
+}

@@ -1,0 +1,179 @@
+package ec2
+
+import (
+	"cmp"
+	"iter"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerVolumeModifications(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "ModifyVolume", Resource: "volume", Mutates: true, Partial: "no Multi-Attach"}, a.modifyVolume)
+	wire.Check(r, "ModifyVolume", checkModifyVolume)
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumesModifications", Resource: "volume"}, a.describeVolumesModifications)
+}
+
+func checkModifyVolume(in *gen.ModifyVolumeRequest) error {
+	switch {
+	case val(in.MultiAttachEnabled):
+		return noMultiAttach()
+	case in.Size == nil && in.VolumeType == nil && in.Iops == nil && in.Throughput == nil && in.MultiAttachEnabled == nil:
+		return apierr.New("MissingParameter", "The request must contain the parameter size, volumeType, iops, throughput or multiAttachEnabled")
+	}
+	return nil
+}
+
+func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.ModifyVolumeResult, error) {
+	if !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	v, err := volumes.require(c, in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	size := orDefault(in.Size, int64(v.SizeGiB))
+	switch {
+	case v.State != model.VolumeInUse && v.State != model.VolumeAvailable:
+		return nil, apierr.New("IncorrectState", "Volume '%s' is '%s': only one that is 'available' or 'in-use' can be modified.", v.ID, v.State)
+	case v.Change.Running():
+		return nil, apierr.New("IncorrectModificationState", "Cannot modify volume '%s' while it is being modified.", v.ID)
+	case size < int64(v.SizeGiB):
+		return nil, apierr.New("InvalidParameterValue", "New size cannot be smaller than existing size: volume '%s' has %dGiB.", v.ID, v.SizeGiB)
+	}
+	shape, err := modifiedShape(v, size, in)
+	if err != nil {
+		return nil, err
+	}
+	if i := store.Instances.Get(c, v.Instance); i != nil && i.RootVolume == v.ID && !volumeTypes[shape.Type].boots {
+		return nil, apierr.New("InvalidParameterValue", "Volume type %s cannot be used as a boot volume.", shape.Type)
+	}
+	if h := store.Hosts.Get(c, v.Host); h != nil && h.Disks == 0 && shape.SizeGiB > v.SizeGiB {
+		return nil, apierr.New("UnsupportedOperation", "The host of volume '%s' runs a program that cannot enlarge volumes: it is to be upgraded.", v.ID)
+	}
+	if err := notHibernated(c, v.Instance); err != nil && shape.SizeGiB > v.SizeGiB {
+		return nil, err
+	}
+	more := shape.SizeGiB
+	if shape.Type == v.Type {
+		more -= v.SizeGiB
+	}
+	if err := a.moreGiB(c, shape.Type, more); err != nil {
+		return nil, err
+	}
+	next := *v
+	setShape(&next, shape)
+	changed, err := lifecycle.ModifyVolume(c.Tx, v, next)
+	if err != nil {
+		return nil, err
+	}
+	out := toModification(changed)
+	out.ModificationState, out.Progress, out.EndTime = new(gen.VolumeModificationStateModifying), new(int64(0)), nil
+	return &gen.ModifyVolumeResult{VolumeModification: out}, nil
+}
+
+// modifiedShape is a volume's shape with what a request says of it. Rates that the request does
+// not name stay, where the new type has them too.
+func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (model.VolumeShape, error) {
+	kind, rates := orDefault(in.VolumeType, v.Type), shapeRequest{in.Iops, in.Throughput}
+	if t := volumeTypes[kind]; kind == v.Type || t.required && volumeTypes[v.Type].required {
+		iops, throughput := v.Rates()
+		if t.maxIOPS > 0 {
+			rates.iops = cmp.Or(rates.iops, rate(iops))
+		}
+		if t.throughput {
+			rates.throughput = cmp.Or(rates.throughput, rate(throughput))
+		}
+	}
+	return shapeOf(kind, size, rates)
+}
+
+// modificationState is the state of a volume's last change. There is nothing to optimize: no data
+// has to move.
+func modificationState(v *model.Volume) string {
+	if v.Change.Running() {
+		return gen.VolumeModificationStateModifying
+	}
+	return gen.VolumeModificationStateCompleted
+}
+
+// ofChange gives a filter's value on a volume's last change.
+func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume) []string {
+	return func(v *model.Volume) []string {
+		switch x := any(get(v.Change)).(type) {
+		case string:
+			return stringValue(x)
+		case int:
+			if x > 0 {
+				return intStr(x)
+			}
+		}
+		return nil
+	}
+}
+
+var modificationFilters = wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
+	"modification-state":         func(v *model.Volume) []string { return stringValue(modificationState(v)) },
+	"original-iops":              ofChange(func(c model.VolumeChange) int { return c.From.IOPS }),
+	"original-size":              ofChange(func(c model.VolumeChange) int { return c.From.SizeGiB }),
+	"original-volume-type":       ofChange(func(c model.VolumeChange) string { return c.From.Type }),
+	"originalMultiAttachEnabled": always[*model.Volume]("false"),
+	"start-time":                 func(v *model.Volume) []string { return timeStr(v.Change.Begun) },
+	"target-iops":                ofChange(func(c model.VolumeChange) int { return c.To.IOPS }),
+	"target-size":                ofChange(func(c model.VolumeChange) int { return c.To.SizeGiB }),
+	"target-volume-type":         ofChange(func(c model.VolumeChange) string { return c.To.Type }),
+	"targetMultiAttachEnabled":   always[*model.Volume]("false"),
+	"volume-id":                  func(v *model.Volume) []string { return stringValue(v.ID) },
+}}
+
+var modificationListing = changedVolumes(volumes.listing("DescribeVolumesModifications", modificationFilters, wire.PageLimits{Min: 1, Max: 500}))
+
+// changedVolumes has a listing pass over volumes that were never modified.
+func changedVolumes(l *listing[*model.Volume]) *listing[*model.Volume] {
+	from := l.from
+	l.from = func(c *action.Call, id string) iter.Seq[*model.Volume] {
+		return func(yield func(*model.Volume) bool) {
+			for v := range from(c, id) {
+				if !v.Change.Begun.IsZero() && !yield(v) {
+					return
+				}
+			}
+		}
+	}
+	return l
+}
+
+func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolumesModificationsRequest) (*gen.DescribeVolumesModificationsResult, error) {
+	for _, id := range in.VolumeIds {
+		v, err := volumes.require(c, &id)
+		if err != nil {
+			return nil, err
+		}
+		if v.Change.Begun.IsZero() {
+			return nil, apierr.New("InvalidVolumeModification.NotFound", "Modification for volume '%s' does not exist.", v.ID)
+		}
+	}
+	rows, next, err := modificationListing.page(c, selection{in.VolumeIds, in.Filters, in.MaxResults, in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeVolumesModificationsResult{VolumesModifications: described(rows, toModification), NextToken: next}, nil
+}
+
+func toModification(v *model.Volume) *gen.VolumeModification {
+	from, to := v.Change.From, v.Change.To
+	out := &gen.VolumeModification{
+		VolumeId: &v.ID, ModificationState: new(modificationState(v)), Progress: new(int64(0)), StartTime: &v.Change.Begun,
+		OriginalSize: new(int64(from.SizeGiB)), OriginalVolumeType: &from.Type, OriginalIops: rate(from.IOPS), OriginalThroughput: rate(from.ThroughputMiB), OriginalMultiAttachEnabled: no,
+		TargetSize: new(int64(to.SizeGiB)), TargetVolumeType: &to.Type, TargetIops: rate(to.IOPS), TargetThroughput: rate(to.ThroughputMiB), TargetMultiAttachEnabled: no,
+	}
+	if !v.Change.Running() {
+		out.Progress, out.EndTime = new(int64(100)), &v.Change.Ended
+	}
+	return out
+}

@@ -1,0 +1,187 @@
+package ec2
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func (a *API) registerRootTasks(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "CreateReplaceRootVolumeTask", Resource: "replace-root-volume-task", Mutates: true}, a.createReplaceRootVolumeTask)
+	wire.Check(r, "CreateReplaceRootVolumeTask", checkReplaceRoot)
+	wire.Handle(r, wire.Spec{Name: "DescribeReplaceRootVolumeTasks", Resource: "replace-root-volume-task"}, a.describeReplaceRootVolumeTasks)
+}
+
+var rootTasks = resource[model.RootTask, *model.RootTask]{
+	name: "replace-root-volume-task", kind: rootTaskKind, table: store.RootTasks,
+	id: func(t *model.RootTask) string { return t.ID }, tags: func(t *model.RootTask) *model.Tags { return &t.Tags },
+}
+
+var rootTaskListing = rootTasks.listing("DescribeReplaceRootVolumeTasks",
+	wire.FilterTable[*model.RootTask]{Fields: map[string]func(*model.RootTask) []string{
+		"instance-id": func(t *model.RootTask) []string { return stringValue(t.Instance) },
+	}},
+	wire.PageLimits{Min: 1, Max: 50})
+
+func checkReplaceRoot(in *gen.CreateReplaceRootVolumeTaskRequest) error {
+	if val(in.SnapshotId) != "" && val(in.ImageId) != "" {
+		return apierr.New("InvalidParameterCombination", "The parameters SnapshotId and ImageId cannot be used together.")
+	}
+	_, err := parseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
+	return err
+}
+
+func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceRootVolumeTaskRequest) (*gen.CreateReplaceRootVolumeTaskResult, error) {
+	if err := checkReplaceRoot(in); err != nil {
+		return nil, err
+	}
+	i, err := require(c, instanceKind, store.Instances, val(in.InstanceId))
+	if err != nil {
+		return nil, err
+	}
+	if !c.Knows(3) {
+		return nil, store.ErrUpgrading
+	}
+	old := store.Volumes.Get(c, i.RootVolume)
+	switch b := lifecycle.Boot(c, i); {
+	case lifecycle.State(c, i) != model.StateRunning || b.Phase != model.PhaseRunning || old == nil:
+		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'running' state.", i.ID)
+	case lifecycle.ReplacingRoot(c, i.ID) != nil:
+		return nil, apierr.New("IncorrectState", "The root volume of the instance '%s' is being replaced already.", i.ID)
+	case lifecycle.IncomingMigration(c, i.ID) != nil:
+		return nil, apierr.New("IncorrectState", "The instance '%s' is moving to another host: try again when it has.", i.ID)
+	}
+	tags, err := parseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
+	if err != nil {
+		return nil, err
+	}
+	t := model.RootTask{
+		ID: ids.New(ids.RootTask), Owned: owner(c), Instance: i.ID, Snapshot: val(in.SnapshotId), Image: val(in.ImageId), Old: old.ID,
+		DeleteReplaced: val(in.DeleteReplacedRootVolume), Tags: tags["replace-root-volume-task"].Clone(),
+	}
+	from, err := newRoot(c, i, old, &t)
+	if err != nil {
+		return nil, err
+	}
+	v, err := a.rootLike(c, old, from)
+	if err != nil {
+		return nil, err
+	}
+	made, err := lifecycle.ReplaceRoot(c.Tx, t, *v)
+	if err != nil {
+		return nil, err
+	}
+	out := toRootTask(made)
+	out.TaskState = new(string(model.RootTaskPending)) // as EC2 answers, whatever it is a moment later
+	return &gen.CreateReplaceRootVolumeTaskResult{ReplaceRootVolumeTask: out}, forgetRootTasks(c, i.ID)
+}
+
+// rootTasksShown is how many replacements of one instance are remembered.
+const rootTasksShown = 20
+
+func forgetRootTasks(c *action.Call, instance string) error {
+	all := slices.SortedFunc(store.RootTasks.By(c, "instance", instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
+	for _, t := range all[min(len(all), rootTasksShown):] {
+		if err := store.RootTasks.Delete(c.Tx, t.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// newRoot finds what an instance's new root volume is to begin as.
+func newRoot(c *action.Call, i *model.Instance, old *model.Volume, t *model.RootTask) (content, error) {
+	roots := []string{old.ID}
+	t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
+	for before := range store.RootTasks.By(c, "instance", i.ID) {
+		roots = append(roots, before.Old, before.New)
+		t.LaunchDigest, t.LaunchSnapshot = before.LaunchDigest, before.LaunchSnapshot
+	}
+	if t.Image != "" {
+		return rootOfImage(c, i, t.Image)
+	}
+	if t.Snapshot == "" || t.Snapshot == t.LaunchSnapshot {
+		s := store.Snapshots.Get(c, t.LaunchSnapshot)
+		if t.LaunchDigest == "" && (s == nil || s.State != model.SnapshotCompleted) {
+			return content{}, apierr.New("InvalidSnapshot.NotFound", "The snapshot '%s' that the instance '%s' was launched from does not exist any more.", t.LaunchSnapshot, i.ID)
+		}
+		return content{snapshot: t.LaunchSnapshot, digest: t.LaunchDigest}, nil
+	}
+	from, err := snapshotContent(c, t.Snapshot)
+	if err != nil {
+		return content{}, err
+	}
+	if s := store.Snapshots.Get(c, t.Snapshot); s == nil || !slices.Contains(roots, s.Volume) {
+		return content{}, apierr.New("InvalidParameterValue", "The snapshot '%s' was not made of a root volume of the instance '%s'.", t.Snapshot, i.ID)
+	}
+	return from, nil
+}
+
+func rootOfImage(c *action.Call, i *model.Instance, id string) (content, error) {
+	image, err := getImage(c, id)
+	if err != nil {
+		return content{}, err
+	}
+	if image.State != imageAvailable {
+		return content{}, apierr.New("IncorrectState", "The image '%s' is %s: a root volume needs it to be 'available'.", image.ID, image.State)
+	}
+	if image.Arch != i.Arch {
+		return content{}, apierr.New("InvalidParameterValue", "The image '%s' is for %s, and the instance '%s' is %s.", image.ID, image.Arch, i.ID, i.Arch)
+	}
+	return content{image.SnapshotID, image.Digest, sizeGiB(image)}, nil
+}
+
+// rootLike describes a volume that is as another, and begins as something else.
+func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.Volume, error) {
+	v := &model.Volume{ID: ids.New(ids.Volume), Owned: old.Owned, Zone: old.Zone, ImageDigest: from.digest, SnapshotID: from.snapshot}
+	shape := old.Shape()
+	shape.SizeGiB = max(shape.SizeGiB, from.sizeGiB)
+	setShape(v, shape)
+	if err := a.withinRegion(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return count(ownedRows(store.Volumes)(c), nil) }); err != nil {
+		return nil, err
+	}
+	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
+		return nil, err
+	}
+	of := store.Snapshots.Get(c, from.snapshot)
+	if from.digest == "" {
+		if h := store.Hosts.Get(c, old.Host); h == nil || h.Repository != of.Repository {
+			return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "The host of the instance does not reach the snapshot '%s'.", of.ID).Because("its repository is another: see --snapshots")
+		}
+	}
+	k, err := a.under(c, encryption{old.KMSKey != "", old.KMSKey}, of, false)
+	if err != nil {
+		return nil, err
+	}
+	if v.DataKey, err = a.dataKey(c, k, of); err == nil && k != nil {
+		v.KMSKey = k.ARN()
+	}
+	return v, err
+}
+
+func (a *API) describeReplaceRootVolumeTasks(c *action.Call, in *gen.DescribeReplaceRootVolumeTasksRequest) (*gen.DescribeReplaceRootVolumeTasksResult, error) {
+	rows, next, err := rootTaskListing.page(c, selection{IDs: in.ReplaceRootVolumeTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeReplaceRootVolumeTasksResult{ReplaceRootVolumeTasks: described(rows, toRootTask), NextToken: next}, nil
+}
+
+func toRootTask(t *model.RootTask) *gen.ReplaceRootVolumeTask {
+	out := &gen.ReplaceRootVolumeTask{
+		ReplaceRootVolumeTaskId: &t.ID, InstanceId: &t.Instance, TaskState: new(string(t.State)), StartTime: new(t.Created.UTC().Format(time.RFC3339)),
+		SnapshotId: str(t.Snapshot), ImageId: str(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: toTags(t.Tags),
+	}
+	if !t.Ended.IsZero() {
+		out.CompleteTime = new(t.Ended.UTC().Format(time.RFC3339))
+	}
+	return out
+}

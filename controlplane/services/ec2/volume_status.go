@@ -1,0 +1,155 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) registerVolumeStatus(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumeStatus", Resource: "volume"}, a.describeVolumeStatus)
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumeAttribute", Resource: "volume"}, a.describeVolumeAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifyVolumeAttribute", Resource: "volume", Mutates: true}, a.modifyVolumeAttribute)
+	wire.Handle(r, wire.Spec{Name: "EnableVolumeIO", Resource: "volume", Mutates: true}, a.enableVolumeIO)
+}
+
+// volumeCheck is one of the checks that a volume's status is made of.
+type volumeCheck struct{ name, status string }
+
+// volumeChecks are a volume's checks. Whether its I/O is as fast as it should be EC2 tells of
+// types with provisioned rates alone, and Mica of none.
+func volumeChecks(v *model.Volume) []volumeCheck {
+	io := "passed"
+	if v.Fault != "" {
+		io = "failed"
+	}
+	out := []volumeCheck{{gen.VolumeStatusNameIoEnabled, io}, {gen.VolumeStatusNameIoPerformance, "not-applicable"}}
+	if v.SnapshotID == "" {
+		return out
+	}
+	if v.Loading {
+		return append(out, volumeCheck{initializationState, "initializing"})
+	}
+	return append(out, volumeCheck{initializationState, "completed"})
+}
+
+// initializationState is the check that tells whether all of a volume's snapshot is on its host.
+const initializationState = "initialization-state"
+
+func volumeHealth(v *model.Volume) string {
+	if v.Fault != "" {
+		return gen.VolumeStatusInfoStatusImpaired
+	}
+	return gen.VolumeStatusInfoStatusOk
+}
+
+// faultEvent is EC2's type of the event that tells what is wrong with a volume.
+const faultEvent = "io-enabled"
+
+// eventOf gives a filter's value on a volume's event, which there is while something is wrong.
+func eventOf(get func(*model.Volume) []string) func(*model.Volume) []string {
+	return func(v *model.Volume) []string {
+		if v.Fault == "" {
+			return nil
+		}
+		return get(v)
+	}
+}
+
+var volumeStatusListing = volumes.listing("DescribeVolumeStatus",
+	wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
+		"action.code":          noValue[*model.Volume],
+		"action.description":   noValue[*model.Volume],
+		"action.event-id":      noValue[*model.Volume],
+		"availability-zone":    func(v *model.Volume) []string { return stringValue(v.Zone) },
+		"availability-zone-id": func(v *model.Volume) []string { return stringValue(model.ZoneID(v.Zone)) },
+		"event.description":    eventOf(func(v *model.Volume) []string { return stringValue(v.Fault) }),
+		"event.event-id":       noValue[*model.Volume],
+		"event.event-type":     eventOf(always[*model.Volume](faultEvent)),
+		"event.not-after":      noValue[*model.Volume],
+		"event.not-before":     noValue[*model.Volume],
+		"volume-status.details-name": func(v *model.Volume) (out []string) {
+			for _, c := range volumeChecks(v) {
+				out = append(out, c.name)
+			}
+			return out
+		},
+		"volume-status.details-status": func(v *model.Volume) (out []string) {
+			for _, c := range volumeChecks(v) {
+				out = append(out, c.status)
+			}
+			return out
+		},
+		"volume-status.status": func(v *model.Volume) []string { return stringValue(volumeHealth(v)) },
+	}},
+	wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"})
+
+func (a *API) describeVolumeStatus(c *action.Call, in *gen.DescribeVolumeStatusRequest) (*gen.DescribeVolumeStatusResult, error) {
+	rows, next, err := volumeStatusListing.page(c, selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeVolumeStatusResult{VolumeStatuses: described(rows, toVolumeStatus), NextToken: next}, nil
+}
+
+func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
+	out := &gen.VolumeStatusItem{
+		VolumeId: &v.ID, AvailabilityZone: &v.Zone, Actions: []*gen.VolumeStatusAction{}, Events: []*gen.VolumeStatusEvent{},
+		AttachmentStatuses: []*gen.VolumeStatusAttachmentStatus{}, VolumeStatus: &gen.VolumeStatusInfo{Status: new(volumeHealth(v))},
+	}
+	if v.SnapshotID != "" {
+		progress := int64(100)
+		if v.Loading {
+			progress = int64(v.Loaded)
+		}
+		out.InitializationStatusDetails = &gen.InitializationStatusDetails{InitializationType: new("default"), Progress: &progress}
+	}
+	for _, check := range volumeChecks(v) {
+		out.VolumeStatus.Details = append(out.VolumeStatus.Details, &gen.VolumeStatusDetails{Name: &check.name, Status: &check.status})
+	}
+	if v.Fault != "" {
+		out.Events = append(out.Events, &gen.VolumeStatusEvent{EventType: new(faultEvent), Description: &v.Fault, InstanceId: str(v.Instance)})
+	}
+	return out
+}
+
+func (a *API) describeVolumeAttribute(c *action.Call, in *gen.DescribeVolumeAttributeRequest) (*gen.DescribeVolumeAttributeResult, error) {
+	v, err := volumes.require(c, in.VolumeId)
+	if err != nil {
+		return nil, err
+	}
+	out := &gen.DescribeVolumeAttributeResult{VolumeId: &v.ID}
+	switch *in.Attribute {
+	case gen.VolumeAttributeNameAutoEnableIO:
+		out.AutoEnableIO = &gen.AttributeBooleanValue{Value: &v.AutoEnableIO}
+	case gen.VolumeAttributeNameProductCodes:
+		out.ProductCodes = []*gen.ProductCode{}
+	default:
+		return nil, noAttribute(*in.Attribute)
+	}
+	return out, nil
+}
+
+func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttributeRequest) (*gen.ModifyVolumeAttributeResult, error) {
+	v, err := volumes.require(c, in.VolumeId)
+	switch {
+	case err != nil:
+		return nil, err
+	case in.AutoEnableIO == nil || in.AutoEnableIO.Value == nil:
+		return nil, apierr.New("InvalidParameterCombination", "No attributes specified.")
+	case !c.Knows(2):
+		return nil, store.ErrUpgrading
+	}
+	next := *v
+	next.AutoEnableIO = *in.AutoEnableIO.Value
+	return &gen.ModifyVolumeAttributeResult{}, store.Volumes.Put(c.Tx, &next)
+}
+
+// enableVolumeIO has nothing to do: no volume's I/O is ever turned off.
+func (a *API) enableVolumeIO(c *action.Call, in *gen.EnableVolumeIORequest) (*gen.EnableVolumeIOResult, error) {
+	_, err := volumes.require(c, in.VolumeId)
+	return &gen.EnableVolumeIOResult{}, err
+}

@@ -1,0 +1,100 @@
+package ec2
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// volumeType is what EC2 takes of a type of volumes: EC2 API reference, CreateVolume.
+type volumeType struct {
+	minGiB, maxGiB   int64
+	minIOPS, maxIOPS int64 // both 0: they cannot be chosen
+	perGiB           int64 // IOPS that a GiB may have
+	required         bool  // IOPS must be chosen
+	throughput       bool  // can be chosen
+	boots            bool  // it can be a root
+}
+
+var volumeTypes = map[string]volumeType{
+	"gp2":      {minGiB: 1, maxGiB: 16384, boots: true},
+	"gp3":      {minGiB: 1, maxGiB: 65536, minIOPS: model.GP3IOPS, maxIOPS: 80000, perGiB: 500, throughput: true, boots: true},
+	"io1":      {minGiB: 4, maxGiB: 16384, minIOPS: 100, maxIOPS: 64000, perGiB: 50, required: true, boots: true},
+	"io2":      {minGiB: 4, maxGiB: 65536, minIOPS: 100, maxIOPS: 256000, perGiB: 1000, required: true, boots: true},
+	"st1":      {minGiB: 125, maxGiB: 16384},
+	"sc1":      {minGiB: 125, maxGiB: 16384},
+	"standard": {minGiB: 1, maxGiB: 1024, boots: true},
+}
+
+const (
+	maxThroughputMiB  = 2000 // of gp3
+	iopsPerThroughput = 4    // gp3 has at most a MiB/s for so many IOPS
+)
+
+// shapeRequest is what a request says of a volume's shape; nil is nothing.
+type shapeRequest struct {
+	iops, throughput *int64
+}
+
+// checkRates refuses rates that a type does not have at all, whatever its size. All of EC2's
+// clients know these codes.
+func checkRates(kind string, in shapeRequest) error {
+	t := volumeTypes[kind]
+	switch {
+	case in.iops != nil && t.maxIOPS == 0:
+		return apierr.New("InvalidParameterCombination", "The parameter iops is not supported for %s volumes.", kind)
+	case in.iops == nil && t.required:
+		return apierr.New("InvalidParameterCombination", "The parameter iops must be specified for %s volumes.", kind)
+	case in.throughput != nil && !t.throughput:
+		return apierr.New("InvalidParameterCombination", "The parameter throughput is not supported for %s volumes.", kind)
+	}
+	return nil
+}
+
+// checkShape checks a volume's shape against the bounds of its type.
+func checkShape(s model.VolumeShape) error {
+	t, size, iops := volumeTypes[s.Type], int64(s.SizeGiB), int64(s.IOPS)
+	invalid := func(format string, args ...any) error { return apierr.New("InvalidParameterValue", format, args...) }
+	switch {
+	case size < t.minGiB:
+		return invalid("Volume of %dGiB is too small for volume type %s; minimum is %dGiB.", size, s.Type, t.minGiB)
+	case size > t.maxGiB:
+		return invalid("Volume of %dGiB is too large for volume type %s; maximum is %dGiB.", size, s.Type, t.maxGiB)
+	case t.maxIOPS == 0:
+		return nil
+	case iops < t.minIOPS:
+		return invalid("Volume iops of %d is too low; minimum is %d.", iops, t.minIOPS)
+	case iops > t.maxIOPS:
+		return invalid("Volume iops of %d is too high; maximum is %d.", iops, t.maxIOPS)
+	case iops > max(t.perGiB*size, t.minIOPS):
+		return invalid("Iops to volume size ratio of %.1f is too high; maximum is %d.", float64(iops)/float64(size), t.perGiB)
+	case !t.throughput:
+		return nil
+	case s.ThroughputMiB < model.GP3ThroughputMiB:
+		return invalid("Throughput of %d MiB/s is too low; minimum is %d.", s.ThroughputMiB, model.GP3ThroughputMiB)
+	case s.ThroughputMiB > maxThroughputMiB:
+		return invalid("Throughput of %d MiB/s is too high; maximum is %d.", s.ThroughputMiB, maxThroughputMiB)
+	case s.ThroughputMiB*iopsPerThroughput > s.IOPS:
+		return invalid("Throughput (MiB/s) to iops ratio of %f is too high; maximum is 0.250000.", float64(s.ThroughputMiB)/float64(s.IOPS))
+	}
+	return nil
+}
+
+// shapeOf returns the shape that a new volume is to have, or EC2's error.
+func shapeOf(kind string, sizeGiB int64, in shapeRequest) (model.VolumeShape, error) {
+	if err := checkRates(kind, in); err != nil {
+		return model.VolumeShape{}, err
+	}
+	s := model.VolumeShape{Type: kind, SizeGiB: int(sizeGiB), IOPS: int(val(in.iops)), ThroughputMiB: int(val(in.throughput))}
+	if volumeTypes[kind].throughput { // gp3 has a base of both
+		s.IOPS, s.ThroughputMiB = int(orDefault(in.iops, model.GP3IOPS)), int(orDefault(in.throughput, model.GP3ThroughputMiB))
+	}
+	return s, checkShape(s)
+}
+
+// setShape gives a volume's row a shape.
+func setShape(v *model.Volume, s model.VolumeShape) {
+	v.Type, v.SizeGiB, v.IOPS, v.ThroughputMiB = s.Type, s.SizeGiB, 0, 0
+	if volumeTypes[s.Type].maxIOPS > 0 {
+		v.IOPS, v.ThroughputMiB = s.IOPS, s.ThroughputMiB
+	}
+}

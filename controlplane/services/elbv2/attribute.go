@@ -1,0 +1,180 @@
+package elbv2
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// attribute is a setting by name and value. check says what is wrong with a value, in words that follow it.
+type attribute struct {
+	fallback string
+	check    func(string) string
+}
+
+func flag(fallback string) attribute { return choice(fallback, "true", "false") }
+
+func choice(fallback string, may ...string) attribute {
+	return attribute{fallback, func(v string) string {
+		if slices.Contains(may, v) {
+			return ""
+		}
+		return "must be " + strings.Join(may, " or ")
+	}}
+}
+
+func number(fallback string, least, most int, more ...int) attribute {
+	return attribute{fallback, func(v string) string {
+		n, err := strconv.Atoi(v)
+		if err == nil && (n >= least && n <= most || slices.Contains(more, n)) {
+			return ""
+		}
+		return "must be a number from " + strconv.Itoa(least) + " to " + strconv.Itoa(most)
+	}}
+}
+
+// orOff also takes the value off.
+func orOff(a attribute) attribute {
+	return attribute{a.fallback, func(v string) string {
+		if why := a.check(v); why != "" && v != "off" {
+			return why + ", or off"
+		}
+		return ""
+	}}
+}
+
+// fixed has one value alone, as what another would switch on is not there.
+func fixed(value string) attribute {
+	return attribute{value, func(v string) string {
+		if v == value {
+			return ""
+		}
+		return "is not supported: only '" + value + "' is"
+	}}
+}
+
+func words(fallback string) attribute {
+	return attribute{fallback, func(v string) string {
+		if len(v) > 1024 || strings.ContainsFunc(v, func(r rune) bool { return r < ' ' || r > '~' }) {
+			return "is not valid"
+		}
+		return ""
+	}}
+}
+
+const (
+	attrProtection = "deletion_protection.enabled"
+	attrCrossZone  = "load_balancing.cross_zone.enabled"
+)
+
+// balancerAttributes are what load balancers can be set to, by their type.
+var balancerAttributes = map[string]map[string]attribute{
+	model.BalancerApplication: {
+		attrProtection: flag("false"), attrCrossZone: fixed("true"),
+		"access_logs.s3.enabled": flag("false"), "access_logs.s3.bucket": words(""), "access_logs.s3.prefix": words(""),
+		"connection_logs.s3.enabled": fixed("false"), "connection_logs.s3.bucket": words(""), "connection_logs.s3.prefix": words(""),
+		"idle_timeout.timeout_seconds": number("60", 1, 4000), "client_keep_alive.seconds": number("3600", 60, 604800),
+		"routing.http2.enabled": flag("true"), "routing.http.drop_invalid_header_fields.enabled": flag("false"),
+		"routing.http.desync_mitigation_mode":       choice("defensive", "monitor", "defensive", "strictest"),
+		"routing.http.preserve_host_header.enabled": flag("false"), "routing.http.xff_client_port.enabled": flag("false"),
+		"routing.http.xff_header_processing.mode":                  choice("append", "append", "preserve", "remove"),
+		"routing.http.x_amzn_tls_version_and_cipher_suite.enabled": flag("false"),
+		"waf.fail_open.enabled":                                    fixed("false"), "zonal_shift.config.enabled": fixed("false"),
+	},
+	model.BalancerNetwork: {
+		attrProtection: flag("false"), attrCrossZone: flag("false"),
+		"access_logs.s3.enabled": fixed("false"), "access_logs.s3.bucket": words(""), "access_logs.s3.prefix": words(""),
+		"dns_record.client_routing_policy": fixed("any_availability_zone"), "zonal_shift.config.enabled": fixed("false"),
+	},
+}
+
+// httpListener has the attributes of HTTP and HTTPS listeners. A node sends no Server header of its own in either case.
+var httpListener = func() map[string]attribute {
+	out := map[string]attribute{"routing.http.response.server.enabled": flag("true")}
+	for _, header := range []string{
+		"strict_transport_security", "content_security_policy", "x_content_type_options", "x_frame_options", "access_control_allow_origin",
+		"access_control_allow_methods", "access_control_allow_headers", "access_control_allow_credentials", "access_control_expose_headers", "access_control_max_age",
+	} {
+		out["routing.http.response."+header+".header_value"] = words("")
+	}
+	return out
+}()
+
+const (
+	attrSticky       = "stickiness.enabled"
+	attrStickyType   = "stickiness.type"
+	attrStickyTime   = "stickiness.lb_cookie.duration_seconds"
+	attrStickyCookie = "stickiness.app_cookie.cookie_name"
+	attrAlgorithm    = "load_balancing.algorithm.type"
+	attrSlowStart    = "slow_start.duration_seconds"
+)
+
+// everyGroup has the attributes of target groups of all protocols.
+var everyGroup = map[string]attribute{
+	model.AttributeDelay:                number(strconv.Itoa(model.GroupDelay), 0, 3600),
+	attrSticky:                          flag("false"),
+	"load_balancing.cross_zone.enabled": choice("use_load_balancer_configuration", "true", "false", "use_load_balancer_configuration"),
+	"target_group_health.dns_failover.minimum_healthy_targets.count":                 orOff(fixed("1")),
+	"target_group_health.dns_failover.minimum_healthy_targets.percentage":            fixed("off"),
+	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.count":      number("1", 1, 1000),
+	"target_group_health.unhealthy_state_routing.minimum_healthy_targets.percentage": orOff(number("off", 1, 100)),
+}
+
+var httpGroup = with(everyGroup, map[string]attribute{
+	attrStickyType: choice("lb_cookie", "lb_cookie", "app_cookie"), attrStickyTime: number("86400", 1, 604800),
+	attrStickyCookie: words(""), "stickiness.app_cookie.duration_seconds": number("86400", 1, 604800),
+	attrAlgorithm: choice("round_robin", "round_robin", "least_outstanding_requests", "weighted_random"), "load_balancing.algorithm.anomaly_mitigation": fixed("off"),
+	attrSlowStart: number("0", 30, 900, 0),
+})
+
+var flowGroup = with(everyGroup, map[string]attribute{
+	attrStickyType: fixed("source_ip"), "deregistration_delay.connection_termination.enabled": flag("false"),
+	"preserve_client_ip.enabled": fixed("false"), "proxy_protocol_v2.enabled": flag("false"),
+	"target_health_state.unhealthy.connection_termination.enabled": fixed("true"), "target_health_state.unhealthy.draining_interval_seconds": fixed("0"),
+})
+
+func with(a, b map[string]attribute) map[string]attribute {
+	out := maps.Clone(a)
+	maps.Copy(out, b)
+	return out
+}
+
+func groupAttributes(g *model.TargetGroup) map[string]attribute {
+	if isHTTP(g.Protocol) {
+		return httpGroup
+	}
+	return flowGroup
+}
+
+// set returns attributes with one more. Terraform leaves out what is "not recognized", and goes on.
+func set(known map[string]attribute, what string, have map[string]string, key, value string) (map[string]string, error) {
+	a, ok := known[key]
+	if !ok {
+		return nil, invalid("%s attribute key '%s' is not recognized", what, clip(key))
+	}
+	if why := a.check(value); why != "" {
+		return nil, invalid("%s attribute value '%s' of '%s' %s", what, clip(value), key, why)
+	}
+	out := maps.Clone(have)
+	if out == nil {
+		out = map[string]string{}
+	}
+	delete(out, key)
+	if value != a.fallback {
+		out[key] = value
+	}
+	return out, nil
+}
+
+// all are the values of all attributes, by name.
+func all(known map[string]attribute, have map[string]string) (keys []string, value map[string]string) {
+	value = map[string]string{}
+	for k, a := range known {
+		value[k] = a.fallback
+	}
+	maps.Copy(value, have)
+	return slices.Sorted(maps.Keys(value)), value
+}

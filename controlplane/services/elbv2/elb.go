@@ -1,0 +1,117 @@
+// Package elbv2 has the actions of Elastic Load Balancing, version 2: application and network
+// load balancers, their listeners and rules, and target groups. What becomes of targets is in package balancing.
+package elbv2
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"regexp"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const service = "elasticloadbalancing"
+
+// Register adds the actions to a registry. parameter returns the value of one of the caller's parameters.
+func Register(r *wire.Registry[*action.Call], nodes Nodes, parameter func(c *action.Call, name string) (string, error)) {
+	r.Add(elb.Service)
+	registerBalancers(r, nodes)
+	registerListeners(r)
+	registerCertificates(r)
+	bundles(parameter).register(r)
+	registerRules(r)
+	registerGroups(r)
+	registerTargets(r)
+	registerTags(r)
+	registerPolicies(r)
+	r.ResourcesOf(service, resources)
+}
+
+func spec(name, resource string, mutates bool) wire.Spec {
+	return wire.Spec{Service: service, Name: name, Resource: resource, Mutates: mutates}
+}
+
+func partial(s wire.Spec, what string) wire.Spec {
+	s.Partial = what
+	return s
+}
+
+func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
+
+// notFound is how ELB says that something is not there.
+func notFound(code, what string) error { return apierr.New(code, "%s not found", what) }
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// text is an optional value of an answer.
+func text(s string) *string {
+	if s == "" {
+		return nil
+	}
+	return &s
+}
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if r := []rune(s); len(r) > 200 {
+		return string(r[:200]) + "..."
+	}
+	return s
+}
+
+func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+
+// digits are the last part of an ARN.
+func digits() string {
+	var b [8]byte
+	_, _ = rand.Read(b[:]) // crypto/rand.Read never fails: it ends the program instead
+	return hex.EncodeToString(b[:])
+}
+
+func arn(c *action.Call, rest string) string {
+	return "arn:aws:elasticloadbalancing:" + c.Region + ":" + c.Account + ":" + rest
+}
+
+// within returns the ARN of something that belongs to another: a listener's, or a rule's.
+func within(arn, was, is string) string {
+	return strings.Replace(arn, ":"+was+"/", ":"+is+"/", 1) + "/" + digits()
+}
+
+var nameForm = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$`)
+
+// checkName checks the name of a load balancer or a target group.
+func checkName(what, name string) error {
+	switch {
+	case len(name) > 32:
+		return invalid("%s name '%s' cannot be longer than '32' characters", what, clip(name))
+	case strings.Trim(name, "-") != name:
+		return invalid("%s name '%s' cannot begin or end with a dash", what, clip(name))
+	case !nameForm.MatchString(name):
+		return invalid("%s name '%s' can only contain characters that are alphanumeric characters and hyphens(-)", what, clip(name))
+	}
+	return nil
+}
+
+// page returns the part of a listing that a request asks for.
+func page(c *action.Call, of string, size *int64, marker *string) (wire.Page, error) {
+	const most = 400
+	if size == nil {
+		size = new(int64(most))
+	}
+	p, err := wire.PageLimits{Min: 1, Max: most}.Page(of+"/"+c.Account+"/"+c.Region, 0, size, marker)
+	if err != nil {
+		return p, invalid("The marker is not valid. Use the one of the answer before, unchanged.")
+	}
+	return p, nil
+}

@@ -1,0 +1,251 @@
+package elbv2
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const maxListeners = 50 // of a load balancer
+
+func registerListeners(r *wire.Registry[*action.Call]) {
+	const listener = "listener"
+	wire.Handle(r, partial(spec("CreateListener", listener, true), "no authentication of users"), createListener)
+	wire.Handle(r, spec("DescribeListeners", listener, false), describeListeners)
+	wire.Handle(r, spec("ModifyListener", listener, true), modifyListener)
+	wire.Handle(r, spec("DeleteListener", listener, true), deleteListener)
+	wire.Handle(r, spec("DescribeListenerAttributes", listener, false), describeListenerAttributes)
+	wire.Handle(r, partial(spec("ModifyListenerAttributes", listener, true), "response headers only; no other names for request headers, and no other TCP idle timeout"), modifyListenerAttributes)
+}
+
+func findListener(c *action.Call, id string) (*model.Listener, error) {
+	if l := store.Listeners.Get(c, id); l != nil && l.OwnedBy(c.Account, c.Region) {
+		return l, nil
+	}
+	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener/") {
+		return nil, invalid("'%s' is not a valid listener ARN", clip(id))
+	}
+	return nil, notFound("ListenerNotFound", "One or more listeners")
+}
+
+// protocols are what listeners of each type of load balancer speak.
+var protocols = map[string][]string{
+	model.BalancerApplication: {"HTTP", "HTTPS"},
+	model.BalancerNetwork:     {"TCP", "UDP", "TCP_UDP", "TLS"},
+}
+
+func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateListenerOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	l := &model.Listener{ID: within(b.ID, "loadbalancer", "listener"), Owned: b.Owned, Balancer: b.ID, Created: c.Now()}
+	if l.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	if err := shape(c, b, l, &elb.ModifyListenerInput{Port: in.Port, Protocol: in.Protocol, SslPolicy: in.SslPolicy, Certificates: in.Certificates, DefaultActions: in.DefaultActions, AlpnPolicy: in.AlpnPolicy, MutualAuthentication: in.MutualAuthentication}); err != nil {
+		return nil, err
+	}
+	if n := store.Listeners.Count(c, "balancer", b.ID); n >= maxListeners {
+		return nil, apierr.New("TooManyListeners", "The load balancer has %d listeners, which is the most that it may have", n)
+	}
+	return &elb.CreateListenerOutput{Listeners: []*elb.Listener{toListener(l)}}, store.Listeners.Put(c.Tx, l)
+}
+
+// shape gives a listener what a request says, and checks the whole.
+func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.ModifyListenerInput) error {
+	if in.Protocol != nil {
+		l.Protocol = *in.Protocol
+	}
+	if in.Port != nil {
+		l.Port = int(*in.Port)
+	}
+	switch {
+	case l.Protocol == "":
+		return invalid("A listener protocol must be specified")
+	case l.Port == 0:
+		return invalid("A listener port must be specified")
+	case !slices.Contains(protocols[b.Type], l.Protocol):
+		return apierr.New("UnsupportedProtocol", "Listener protocol '%s' is not supported: %s load balancers have '%s'", l.Protocol, b.Type, strings.Join(protocols[b.Type], ", "))
+	case len(in.AlpnPolicy) > 0 && l.Protocol != "TLS":
+		return invalid("ALPN policies can be specified for TLS listeners only")
+	}
+	if err := cmp.Or(shapeTLS(c, l, in), shapeMutual(c, l, in.MutualAuthentication)); err != nil {
+		return err
+	}
+	for o := range store.Listeners.By(c, "balancer", b.ID) {
+		if o.ID != l.ID && o.Port == l.Port && overlap(o.Protocol, l.Protocol) {
+			return apierr.New("DuplicateListener", "A listener already exists on this port for this load balancer '%s'", b.ID)
+		}
+	}
+	if in.DefaultActions == nil {
+		return nil
+	}
+	var err error
+	l.Actions, err = actionsOf(c, b, in.DefaultActions)
+	return err
+}
+
+// overlap reports whether listeners of two protocols can't share a port.
+func overlap(a, b string) bool {
+	return a != "UDP" && b != "UDP" || a == b || a == "TCP_UDP" || b == "TCP_UDP"
+}
+
+// shapeTLS takes a listener's certificates and policy.
+func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) error {
+	if l.Protocol != "HTTPS" && l.Protocol != "TLS" {
+		if len(in.Certificates) > 0 || in.SslPolicy != nil {
+			return invalid("Certificates and security policies cannot be specified for a listener with protocol '%s'", l.Protocol)
+		}
+		l.Certificates, l.Policy, l.ALPN = nil, "", ""
+		return nil
+	}
+	if in.SslPolicy != nil {
+		if balancing.TLSPolicies[*in.SslPolicy] == nil {
+			return apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", clip(*in.SslPolicy))
+		}
+		l.Policy = *in.SslPolicy
+	}
+	l.Policy = cmp.Or(l.Policy, balancing.DefaultPolicy)
+	for _, l.ALPN = range in.AlpnPolicy {
+		if !slices.Contains([]string{"HTTP1Only", "HTTP2Only", "HTTP2Optional", "HTTP2Preferred", "None"}, l.ALPN) {
+			return apierr.New("ALPNPolicyNotFound", "ALPN policy '%s' not found", clip(l.ALPN))
+		}
+	}
+	if len(in.Certificates) > 1 {
+		return invalid("Only one default certificate can be specified. Use AddListenerCertificates for others")
+	}
+	if len(in.Certificates) == 1 {
+		id := val(in.Certificates[0].CertificateArn)
+		if err := checkCertificate(c, id); err != nil {
+			return err
+		}
+		l.Certificates = append([]string{id}, slices.DeleteFunc(slices.Clone(l.Certificates[min(1, len(l.Certificates)):]), func(x string) bool { return x == id })...)
+	}
+	if len(l.Certificates) == 0 {
+		return invalid("A certificate must be specified for %s listeners", l.Protocol)
+	}
+	return nil
+}
+
+func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.DescribeListenersOutput, error) {
+	out := &elb.DescribeListenersOutput{Listeners: []*elb.Listener{}}
+	for _, id := range in.ListenerArns {
+		l, err := findListener(c, id)
+		if err != nil {
+			return nil, err
+		}
+		out.Listeners = append(out.Listeners, toListener(l))
+	}
+	if len(in.ListenerArns) > 0 {
+		return out, nil
+	}
+	if in.LoadBalancerArn == nil {
+		return nil, invalid("You must specify either listener ARNs or a load balancer ARN")
+	}
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	p, err := page(c, "DescribeListeners", in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(p, store.Listeners.By(c, "balancer", b.ID), func(l *model.Listener) string { return l.ID }, func(*model.Listener) bool { return true })
+	for _, l := range found {
+		out.Listeners = append(out.Listeners, toListener(l))
+	}
+	out.NextMarker = next
+	return out, nil
+}
+
+func toListener(l *model.Listener) *elb.Listener {
+	out := &elb.Listener{
+		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: text(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
+	}
+	if len(l.Certificates) > 0 {
+		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
+		out.MutualAuthentication = &elb.MutualAuthenticationAttributes{Mode: new(cmp.Or(l.Mutual.Mode, "off"))}
+		if m := out.MutualAuthentication; l.Mutual.TrustStore != "" {
+			m.TrustStoreArn, m.IgnoreClientCertificateExpiry, m.TrustStoreAssociationStatus = &l.Mutual.TrustStore, &l.Mutual.AnyAge, new("active")
+		}
+	}
+	return out
+}
+
+func modifyListener(c *action.Call, in *elb.ModifyListenerInput) (*elb.ModifyListenerOutput, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *l
+	if err := shape(c, store.LoadBalancers.Get(c, l.Balancer), &next, in); err != nil {
+		return nil, err
+	}
+	return &elb.ModifyListenerOutput{Listeners: []*elb.Listener{toListener(&next)}}, store.Listeners.Put(c.Tx, &next)
+}
+
+func deleteListener(c *action.Call, in *elb.DeleteListenerInput) (*elb.DeleteListenerOutput, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	return nil, removeListener(c.Tx, l)
+}
+
+func removeListener(tx *store.Tx, l *model.Listener) error {
+	for r := range store.ListenerRules.By(tx, "listener", l.ID) {
+		if err := store.ListenerRules.Delete(tx, r.ID); err != nil {
+			return err
+		}
+	}
+	return store.Listeners.Delete(tx, l.ID)
+}
+
+func listenerAttributes(l *model.Listener) map[string]attribute {
+	if isHTTP(l.Protocol) {
+		return httpListener
+	}
+	return map[string]attribute{"tcp.idle_timeout.seconds": fixed("350")}
+}
+
+func toListenerAttributes(l *model.Listener) (out []*elb.ListenerAttribute) {
+	keys, value := all(listenerAttributes(l), l.Attributes)
+	for _, k := range keys {
+		out = append(out, &elb.ListenerAttribute{Key: &k, Value: new(value[k])})
+	}
+	return out
+}
+
+func describeListenerAttributes(c *action.Call, in *elb.DescribeListenerAttributesRequest) (*elb.DescribeListenerAttributesResult, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	return &elb.DescribeListenerAttributesResult{Attributes: toListenerAttributes(l)}, nil
+}
+
+func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRequest) (*elb.ModifyListenerAttributesResult, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *l
+	for _, a := range in.Attributes {
+		if next.Attributes, err = set(listenerAttributes(l), "Listener", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+			return nil, err
+		}
+	}
+	if len(next.Attributes) > 0 && !c.Knows(5) {
+		return nil, store.ErrUpgrading
+	}
+	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(&next)}, store.Listeners.Put(c.Tx, &next)
+}

@@ -1,0 +1,366 @@
+package elbv2
+
+import (
+	"cmp"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const maxBalancers = 50 // of an account in a region
+
+func registerBalancers(r *wire.Registry[*action.Call], n Nodes) {
+	const balancer = "loadbalancer"
+	wire.Handle(r, spec("CreateLoadBalancer", balancer, true), n.createLoadBalancer)
+	wire.Handle(r, spec("DescribeLoadBalancers", balancer, false), describeLoadBalancers)
+	wire.Handle(r, spec("DeleteLoadBalancer", balancer, true), deleteLoadBalancer)
+	wire.Handle(r, spec("DescribeLoadBalancerAttributes", balancer, false), describeBalancerAttributes)
+	wire.Handle(r, spec("ModifyLoadBalancerAttributes", balancer, true), modifyBalancerAttributes)
+	wire.Handle(r, spec("SetSecurityGroups", balancer, true), n.setSecurityGroups)
+	wire.Handle(r, spec("SetSubnets", balancer, true), n.setSubnets)
+	wire.Handle(r, partial(spec("DescribeCapacityReservation", balancer, false), "capacity cannot be reserved"), describeReservation)
+	wire.Handle(r, partial(spec("SetIpAddressType", balancer, true), "IPv4"), setIPAddressType)
+}
+
+func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
+	if b := store.LoadBalancers.Get(c, id); b != nil && b.OwnedBy(c.Account, c.Region) {
+		return b, nil
+	}
+	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":loadbalancer/") {
+		return nil, invalid("'%s' is not a valid load balancer ARN", clip(id))
+	}
+	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", clip(id))
+}
+
+func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
+	if !c.Knows(4) {
+		return nil, store.ErrUpgrading
+	}
+	b := &model.LoadBalancer{Owned: owner(c), Name: *in.Name, Type: cmp.Or(val(in.Type), model.BalancerApplication), Internal: val(in.Scheme) == "internal", Created: c.Now()}
+	if err := checkName("Load balancer", b.Name); err != nil {
+		return nil, err
+	}
+	switch {
+	case b.Type != model.BalancerApplication && b.Type != model.BalancerNetwork:
+		return nil, invalid("Load balancer type '%s' is not supported. Use 'application' or 'network'", b.Type)
+	case strings.HasPrefix(b.Name, "internal-"):
+		return nil, invalid("Load balancer name '%s' cannot begin with 'internal-'", b.Name)
+	case val(in.IpAddressType) != "" && *in.IpAddressType != "ipv4":
+		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
+	case in.CustomerOwnedIpv4Pool != nil:
+		return nil, invalid("Customer-owned address pools are not supported")
+	}
+	var err error
+	if b.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
+		return nil, err
+	}
+	b.VPC = store.Subnets.Get(c, b.Subnets[0].Subnet).VPC
+	if b.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
+		return nil, err
+	}
+	if b.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	if was := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, b.Name)); was != nil {
+		if was.Type != b.Type || was.Internal != b.Internal || !slices.Equal(was.Subnets, b.Subnets) || !slices.Equal(was.Groups, b.Groups) {
+			return nil, apierr.New("DuplicateLoadBalancerName", "A load balancer with the same name '%s' exists, but with different settings", b.Name)
+		}
+		return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, was)}}, nil
+	}
+	if n := store.LoadBalancers.Count(c, "account", c.Account); n >= maxBalancers {
+		return nil, apierr.New("TooManyLoadBalancers", "The account has %d load balancers, which is the most that it may have", n)
+	}
+	kind := "app"
+	if b.Type == model.BalancerNetwork {
+		kind = "net"
+	}
+	b.ID = arn(c, "loadbalancer/"+kind+"/"+b.Name+"/"+digits())
+	if err := nodes.put(c.Tx, b); err != nil {
+		return nil, err
+	}
+	return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, b)}}, nil
+}
+
+// subnetsOf checks the subnets that a load balancer is to be in, and returns them in the order of their zones.
+func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []string, mapped []*elb.SubnetMapping) ([]model.BalancerSubnet, error) {
+	if len(plain) > 0 && len(mapped) > 0 {
+		return nil, invalid("You can specify either subnets or subnet mappings, not both")
+	}
+	for _, id := range plain {
+		mapped = append(mapped, &elb.SubnetMapping{SubnetId: &id})
+	}
+	var out []model.BalancerSubnet
+	vpc := ""
+	for _, m := range mapped {
+		s := store.Subnets.Get(c, val(m.SubnetId))
+		if s == nil || !s.OwnedBy(c.Account, c.Region) {
+			return nil, apierr.New("SubnetNotFound", "The subnet ID '%s' is not valid", clip(val(m.SubnetId)))
+		}
+		x := model.BalancerSubnet{Subnet: s.ID, Zone: s.Zone, Allocation: val(m.AllocationId)}
+		if slices.ContainsFunc(out, func(o model.BalancerSubnet) bool { return o.Zone == x.Zone }) {
+			return nil, apierr.New("InvalidConfigurationRequest", "A load balancer cannot be attached to multiple subnets in the same Availability Zone")
+		}
+		if vpc != "" && vpc != s.VPC {
+			return nil, apierr.New("InvalidConfigurationRequest", "All subnets must belong to the same VPC: '%s' is in '%s'", s.ID, s.VPC)
+		}
+		vpc = s.VPC
+		if err := checkMapping(c, b, s, m, &x); err != nil {
+			return nil, err
+		}
+		out = append(out, x)
+	}
+	switch {
+	case len(out) == 0:
+		return nil, invalid("At least one subnet must be specified")
+	case len(out) < 2 && b.Type == model.BalancerApplication && !nodes.oneZone(c.Region):
+		return nil, invalid("At least two subnets in two different Availability Zones must be specified")
+	case !b.Internal && !attached(c, vpc):
+		return nil, apierr.New("InvalidSubnet", "VPC %s has no internet gateway", vpc)
+	}
+	slices.SortFunc(out, func(x, y model.BalancerSubnet) int { return cmp.Compare(x.Zone, y.Zone) })
+	return out, nil
+}
+
+func attached(c *action.Call, vpc string) bool {
+	return store.InternetGateways.Has(c, "vpc", vpc)
+}
+
+// checkMapping takes the addresses that a user chose for a subnet.
+func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb.SubnetMapping, x *model.BalancerSubnet) error {
+	switch {
+	case m.IPv6Address != nil:
+		return invalid("IPv6 addresses are not supported")
+	case b.Type == model.BalancerApplication && (m.AllocationId != nil || m.PrivateIPv4Address != nil):
+		return invalid("Addresses cannot be specified for application load balancers")
+	case m.AllocationId != nil && b.Internal:
+		return invalid("Elastic IP addresses cannot be specified for internal load balancers")
+	case m.PrivateIPv4Address != nil && !b.Internal:
+		return invalid("Private addresses can be specified for internal load balancers only")
+	}
+	if m.AllocationId != nil {
+		e := store.ElasticIPs.Get(c, *m.AllocationId)
+		if e == nil || !e.OwnedBy(c.Account, c.Region) {
+			return apierr.New("AllocationIdNotFound", "The allocation ID '%s' is not valid", clip(*m.AllocationId))
+		}
+	}
+	if m.PrivateIPv4Address != nil {
+		a, err := netip.ParseAddr(*m.PrivateIPv4Address)
+		if err != nil || !s.CIDR.Contains(a) {
+			return invalid("The address '%s' is not in the subnet '%s'", clip(*m.PrivateIPv4Address), s.ID)
+		}
+		x.Address = a
+	}
+	return nil
+}
+
+// securityGroups are those of a load balancer: its VPC's default one if an application load balancer's user names none.
+func securityGroups(c *action.Call, b *model.LoadBalancer, wanted []string) ([]string, error) {
+	if len(wanted) == 0 && b.Type == model.BalancerApplication {
+		if g := store.SecurityGroups.First(c, "name", store.Key(b.VPC, "default")); g != nil {
+			return []string{g.ID}, nil
+		}
+	}
+	var out []string
+	for _, id := range wanted {
+		g := store.SecurityGroups.Get(c, id)
+		switch {
+		case g == nil || !g.OwnedBy(c.Account, c.Region):
+			return nil, apierr.New("InvalidSecurityGroup", "The security group '%s' does not exist", clip(id))
+		case g.VPC != b.VPC:
+			return nil, apierr.New("InvalidSecurityGroup", "The security group '%s' does not belong to VPC '%s'", id, b.VPC)
+		case !slices.Contains(out, id):
+			out = append(out, id)
+		}
+	}
+	if len(out) > 5 {
+		return nil, invalid("The load balancer would have %d security groups. The most that it may have is 5", len(out))
+	}
+	slices.Sort(out)
+	return out, nil
+}
+
+func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (*elb.DescribeLoadBalancersOutput, error) {
+	out := &elb.DescribeLoadBalancersOutput{LoadBalancers: []*elb.LoadBalancer{}}
+	if len(in.LoadBalancerArns) > 0 || len(in.Names) > 0 {
+		for _, id := range in.LoadBalancerArns {
+			b, err := findBalancer(c, id)
+			if err != nil {
+				return nil, err
+			}
+			out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
+		}
+		for _, name := range in.Names {
+			b := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, name))
+			if b == nil {
+				return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", clip(name))
+			}
+			out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
+		}
+		return out, nil
+	}
+	p, err := page(c, "DescribeLoadBalancers", in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(p, store.LoadBalancers.ByFrom(c, "account", c.Account, p.After()), func(b *model.LoadBalancer) string { return b.ID },
+		func(b *model.LoadBalancer) bool { return b.Region == c.Region })
+	for _, b := range found {
+		out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
+	}
+	out.NextMarker = next
+	return out, nil
+}
+
+func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
+	state, reason := balancing.StateOf(r, b)
+	out := &elb.LoadBalancer{
+		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
+		State: &elb.LoadBalancerState{Code: &state, Reason: text(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
+	}
+	return out
+}
+
+// hostedZone is the id of the DNS zone that the names of load balancers are in, for who makes aliases.
+const hostedZone = "Z0MICALOADBALANCER"
+
+func scheme(b *model.LoadBalancer) string {
+	if b.Internal {
+		return "internal"
+	}
+	return "internet-facing"
+}
+
+func zones(b *model.LoadBalancer) (out []*elb.AvailabilityZone) {
+	for _, s := range b.Subnets {
+		z := &elb.AvailabilityZone{ZoneName: &s.Zone, SubnetId: &s.Subnet, LoadBalancerAddresses: []*elb.LoadBalancerAddress{}}
+		if s.Allocation != "" || s.Address.IsValid() {
+			x := &elb.LoadBalancerAddress{AllocationId: text(s.Allocation)}
+			if s.Address.IsValid() {
+				x.PrivateIPv4Address = new(s.Address.String())
+			}
+			z.LoadBalancerAddresses = append(z.LoadBalancerAddresses, x)
+		}
+		out = append(out, z)
+	}
+	return out
+}
+
+// deleteLoadBalancer succeeds for one that is gone, too.
+func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.DeleteLoadBalancerOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	switch {
+	case apierr.Is(err, "LoadBalancerNotFound"):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case b.Attributes[attrProtection] == "true":
+		return nil, apierr.New("OperationNotPermitted", "Load balancer '%s' cannot be deleted because deletion protection is enabled", b.ID)
+	}
+	for l := range store.Listeners.By(c, "balancer", b.ID) {
+		if err := removeListener(c.Tx, l); err != nil {
+			return nil, err
+		}
+	}
+	for _, n := range lifecycle.Nodes(c, b.ID) {
+		if err := lifecycle.EndNAT(c.Tx, n.ID); err != nil {
+			return nil, err
+		}
+	}
+	return nil, store.LoadBalancers.Delete(c.Tx, b.ID)
+}
+
+func describeBalancerAttributes(c *action.Call, in *elb.DescribeLoadBalancerAttributesInput) (*elb.DescribeLoadBalancerAttributesOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	return &elb.DescribeLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(b)}, nil
+}
+
+func toBalancerAttributes(b *model.LoadBalancer) (out []*elb.LoadBalancerAttribute) {
+	keys, value := all(balancerAttributes[b.Type], b.Attributes)
+	for _, k := range keys {
+		out = append(out, &elb.LoadBalancerAttribute{Key: &k, Value: new(value[k])})
+	}
+	return out
+}
+
+func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttributesInput) (*elb.ModifyLoadBalancerAttributesOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *b
+	for _, a := range in.Attributes {
+		if next.Attributes, err = set(balancerAttributes[b.Type], "Load balancer", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+			return nil, err
+		}
+	}
+	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(&next)}, store.LoadBalancers.Put(c.Tx, &next)
+}
+
+func (nodes Nodes) setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsInput) (*elb.SetSecurityGroupsOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	if b.Type == model.BalancerNetwork && len(b.Groups) == 0 {
+		return nil, apierr.New("InvalidConfigurationRequest", "You cannot add security groups to a network load balancer that was created without any")
+	}
+	if len(in.SecurityGroups) == 0 && b.Type == model.BalancerNetwork {
+		return nil, invalid("At least one security group must be specified")
+	}
+	next := *b
+	if next.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
+		return nil, err
+	}
+	return &elb.SetSecurityGroupsOutput{SecurityGroupIds: next.Groups}, nodes.put(c.Tx, &next)
+}
+
+func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput, error) {
+	b, err := findBalancer(c, *in.LoadBalancerArn)
+	if err != nil {
+		return nil, err
+	}
+	if in.IpAddressType != nil && *in.IpAddressType != "ipv4" {
+		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
+	}
+	next := *b
+	if next.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
+		return nil, err
+	}
+	if vpc := store.Subnets.Get(c, next.Subnets[0].Subnet).VPC; vpc != b.VPC {
+		return nil, apierr.New("InvalidConfigurationRequest", "The subnets must belong to the load balancer's VPC '%s'", b.VPC)
+	}
+	for _, s := range next.Subnets {
+		if slices.ContainsFunc(b.Subnets, func(o model.BalancerSubnet) bool { return o.Subnet == s.Subnet && o != s }) {
+			return nil, apierr.New("InvalidConfigurationRequest", "The load balancer's addresses in subnet '%s' cannot be changed. Remove the subnet first", s.Subnet)
+		}
+	}
+	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: new("ipv4")}, nodes.put(c.Tx, &next)
+}
+
+func setIPAddressType(c *action.Call, in *elb.SetIpAddressTypeInput) (*elb.SetIpAddressTypeOutput, error) {
+	if _, err := findBalancer(c, *in.LoadBalancerArn); err != nil {
+		return nil, err
+	}
+	if *in.IpAddressType != "ipv4" {
+		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
+	}
+	return &elb.SetIpAddressTypeOutput{IpAddressType: in.IpAddressType}, nil
+}
+
+// describeReservation finds none. Terraform asks whenever it reads a load balancer.
+func describeReservation(c *action.Call, in *elb.DescribeCapacityReservationRequest) (*elb.DescribeCapacityReservationResult, error) {
+	_, err := findBalancer(c, *in.LoadBalancerArn)
+	return nil, err
+}

@@ -1,0 +1,53 @@
+package elbv2
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func registerPolicies(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, partial(spec("DescribeSSLPolicies", "*", false), "the usual ones"), describeSSLPolicies)
+	wire.Handle(r, spec("DescribeAccountLimits", "*", false), describeAccountLimits)
+}
+
+func describeSSLPolicies(_ *action.Call, in *elb.DescribeSSLPoliciesInput) (*elb.DescribeSSLPoliciesOutput, error) {
+	names := in.Names
+	if len(names) == 0 {
+		names = slices.Sorted(maps.Keys(balancing.TLSPolicies))
+	}
+	out := &elb.DescribeSSLPoliciesOutput{SslPolicies: []*elb.SslPolicy{}}
+	for _, name := range names {
+		p := balancing.TLSPolicies[name]
+		if p == nil {
+			return nil, apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", clip(name))
+		}
+		x := &elb.SslPolicy{Name: &name, SslProtocols: p.Protocols, SupportedLoadBalancerTypes: []string{"application", "network"}}
+		for k, c := range p.Ciphers {
+			x.Ciphers = append(x.Ciphers, &elb.Cipher{Name: &c, Priority: new(int64(k + 1))})
+		}
+		out.SslPolicies = append(out.SslPolicies, x)
+	}
+	return out, nil
+}
+
+func describeAccountLimits(*action.Call, *elb.DescribeAccountLimitsInput) (*elb.DescribeAccountLimitsOutput, error) {
+	out := &elb.DescribeAccountLimitsOutput{Limits: []*elb.Limit{}}
+	for _, l := range []struct {
+		name string
+		most int
+	}{
+		{"application-load-balancers", maxBalancers}, {"network-load-balancers", maxBalancers}, {"target-groups", maxGroups}, {"targets-per-application-load-balancer", maxTargets},
+		{"listeners-per-application-load-balancer", maxListeners}, {"listeners-per-network-load-balancer", maxListeners}, {"rules-per-application-load-balancer", maxRules},
+		{"condition-values-per-alb-rule", maxValues}, {"certificates-per-application-load-balancer", maxCertificates},
+	} {
+		out.Limits = append(out.Limits, &elb.Limit{Name: &l.name, Max: new(strconv.Itoa(l.most))})
+	}
+	return out, nil
+}

@@ -1,0 +1,330 @@
+package elbv2
+
+import (
+	"cmp"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const (
+	maxRules     = 100   // of a load balancer, without those of listeners themselves
+	maxPriority  = 50000 // of a rule
+	maxValues    = 5     // of a rule's conditions, together
+	defaultOrder = "default"
+)
+
+func registerRules(r *wire.Registry[*action.Call]) {
+	const rule = "listener-rule"
+	wire.Handle(r, spec("CreateRule", rule, true), createRule)
+	wire.Handle(r, spec("DescribeRules", rule, false), describeRules)
+	wire.Handle(r, spec("ModifyRule", rule, true), modifyRule)
+	wire.Handle(r, spec("DeleteRule", rule, true), deleteRule)
+	wire.Handle(r, spec("SetRulePriorities", rule, true), setRulePriorities)
+}
+
+// defaultRule is the ARN of the rule that a listener itself is.
+func defaultRule(l *model.Listener) string {
+	return strings.Replace(l.ID, ":listener/", ":listener-rule/", 1) + l.ID[strings.LastIndexByte(l.ID, '/'):]
+}
+
+// listenerOf returns the listener whose default rule has an ARN, or nil.
+func listenerOf(c *action.Call, rule string) *model.Listener {
+	at := strings.LastIndexByte(rule, '/')
+	l := store.Listeners.Get(c, strings.Replace(rule[:max(at, 0)], ":listener-rule/", ":listener/", 1))
+	if l == nil || !l.OwnedBy(c.Account, c.Region) || defaultRule(l) != rule {
+		return nil
+	}
+	return l
+}
+
+func findRule(c *action.Call, id string) (*model.ListenerRule, error) {
+	if r := store.ListenerRules.Get(c, id); r != nil && r.OwnedBy(c.Account, c.Region) {
+		return r, nil
+	}
+	if listenerOf(c, id) != nil {
+		return nil, apierr.New("OperationNotPermitted", "Default rule '%s' cannot be modified or deleted: change its listener", id)
+	}
+	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener-rule/") {
+		return nil, invalid("'%s' is not a valid listener rule ARN", clip(id))
+	}
+	return nil, notFound("RuleNotFound", "One or more rules")
+}
+
+func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput, error) {
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	b := store.LoadBalancers.Get(c, l.Balancer)
+	if b.Type != model.BalancerApplication {
+		return nil, apierr.New("InvalidConfigurationRequest", "Rules are supported for application load balancers only")
+	}
+	r := &model.ListenerRule{ID: within(l.ID, "listener", "listener-rule"), Owned: l.Owned, Listener: l.ID, Priority: int(*in.Priority)}
+	if err := free(c, l.ID, r.Priority); err != nil {
+		return nil, err
+	}
+	if r.Conditions, err = conditionsOf(in.Conditions); err != nil {
+		return nil, err
+	}
+	if r.Actions, err = actionsOf(c, b, in.Actions); err != nil {
+		return nil, err
+	}
+	if r.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	n := 0
+	for l := range store.Listeners.By(c, "balancer", b.ID) {
+		n += store.ListenerRules.Count(c, "listener", l.ID)
+	}
+	if n >= maxRules {
+		return nil, apierr.New("TooManyRules", "The load balancer has %d rules, which is the most that it may have", n)
+	}
+	return &elb.CreateRuleOutput{Rules: []*elb.Rule{toRule(r)}}, store.ListenerRules.Put(c.Tx, r)
+}
+
+// free refuses a priority that another rule has, or that none can have.
+func free(c *action.Call, listener string, priority int) error {
+	if priority < 1 || priority > maxPriority {
+		return invalid("The priority '%d' must be between 1 and %d", priority, maxPriority)
+	}
+	for o := range store.ListenerRules.By(c, "listener", listener) {
+		if o.Priority == priority {
+			return apierr.New("PriorityInUse", "Priority '%d' is currently in use", priority)
+		}
+	}
+	return nil
+}
+
+var (
+	patternForm = regexp.MustCompile(`^[a-zA-Z0-9_.$/~"'@:+&*?=,!()%{}\[\];|^<>#\\-]{1,128}$`)
+	headerForm  = regexp.MustCompile(`^[a-zA-Z0-9!#$%&'*+.^_|~-]{1,40}$`)
+	hostPattern = regexp.MustCompile(`^[a-zA-Z0-9*?.:_-]{1,128}$`)
+	methodForm  = regexp.MustCompile(`^[A-Z_-]{1,40}$`)
+)
+
+// conditionsOf reads what requests a rule is for.
+func conditionsOf(in []*elb.RuleCondition) ([]model.RuleCondition, error) {
+	var out []model.RuleCondition
+	values := 0
+	for _, x := range in {
+		r, err := conditionOf(x)
+		if err != nil {
+			return nil, err
+		}
+		if n := len(r.Values) + len(r.Query); n == 0 {
+			return nil, invalid("A condition value must be specified for field '%s'", clip(r.Field))
+		}
+		if slices.ContainsFunc(out, func(o model.RuleCondition) bool {
+			return o.Field == r.Field && r.Field != "http-header" && r.Field != "query-string"
+		}) {
+			return nil, invalid("A rule can only have one '%s' condition", r.Field)
+		}
+		values += len(r.Values) + len(r.Query)
+		out = append(out, r)
+	}
+	if len(out) == 0 {
+		return nil, invalid("A condition must be specified")
+	}
+	if values > maxValues {
+		return nil, invalid("The rule's conditions have %d values. Together they may have %d", values, maxValues)
+	}
+	return out, nil
+}
+
+func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
+	r := model.RuleCondition{Field: val(x.Field)}
+	plain := func(config []string, form *regexp.Regexp) error {
+		if r.Values = config; len(r.Values) == 0 {
+			r.Values = x.Values
+		}
+		for _, v := range r.Values {
+			if !form.MatchString(v) {
+				return invalid("The condition value '%s' of field '%s' is not valid", clip(v), r.Field)
+			}
+		}
+		return nil
+	}
+	switch r.Field {
+	case "host-header":
+		return r, plain(val(x.HostHeaderConfig).Values, hostPattern)
+	case "path-pattern":
+		return r, plain(val(x.PathPatternConfig).Values, patternForm)
+	case "http-request-method":
+		return r, plain(val(x.HttpRequestMethodConfig).Values, methodForm)
+	case "http-header":
+		r.Header = val(val(x.HttpHeaderConfig).HttpHeaderName)
+		if !headerForm.MatchString(r.Header) {
+			return r, invalid("The header name '%s' is not valid", clip(r.Header))
+		}
+		r.Values = val(x.HttpHeaderConfig).Values
+		for _, v := range r.Values {
+			if len(v) == 0 || len(v) > 128 || strings.ContainsFunc(v, func(c rune) bool { return c < ' ' || c > '~' }) {
+				return r, invalid("The condition value '%s' of field '%s' is not valid", clip(v), r.Field)
+			}
+		}
+		return r, nil
+	case "source-ip":
+		if err := plain(val(x.SourceIpConfig).Values, regexp.MustCompile(`^[0-9a-fA-F.:/]+$`)); err != nil {
+			return r, err
+		}
+		for _, v := range r.Values {
+			if p, err := netip.ParsePrefix(v); err != nil || p.Masked() != p {
+				return r, invalid("The condition value '%s' of field 'source-ip' must be a CIDR block", clip(v))
+			}
+		}
+		return r, nil
+	case "query-string":
+		for _, p := range val(x.QueryStringConfig).Values {
+			q := model.QueryPair{Key: val(p.Key), Value: val(p.Value)}
+			if q.Value == "" || len(q.Value) > 128 || len(q.Key) > 128 || strings.ContainsFunc(q.Key+q.Value, func(c rune) bool { return c < ' ' || c > '~' }) {
+				return r, invalid("The query string condition '%s' is not valid", clip(q.Key+"="+q.Value))
+			}
+			r.Query = append(r.Query, q)
+		}
+		return r, nil
+	}
+	return r, invalid("Condition field '%s' must be one of '[path-pattern, host-header, http-header, http-request-method, query-string, source-ip]'", clip(r.Field))
+}
+
+func toConditions(all []model.RuleCondition) []*elb.RuleCondition {
+	out := []*elb.RuleCondition{}
+	for _, r := range all {
+		x := &elb.RuleCondition{Field: &r.Field}
+		switch r.Field {
+		case "host-header":
+			x.Values, x.HostHeaderConfig = r.Values, &elb.HostHeaderConditionConfig{Values: r.Values}
+		case "path-pattern":
+			x.Values, x.PathPatternConfig = r.Values, &elb.PathPatternConditionConfig{Values: r.Values}
+		case "http-request-method":
+			x.HttpRequestMethodConfig = &elb.HttpRequestMethodConditionConfig{Values: r.Values}
+		case "http-header":
+			x.HttpHeaderConfig = &elb.HttpHeaderConditionConfig{HttpHeaderName: &r.Header, Values: r.Values}
+		case "source-ip":
+			x.SourceIpConfig = &elb.SourceIpConditionConfig{Values: r.Values}
+		case "query-string":
+			x.QueryStringConfig = &elb.QueryStringConditionConfig{}
+			for _, q := range r.Query {
+				x.QueryStringConfig.Values = append(x.QueryStringConfig.Values, &elb.QueryStringKeyValuePair{Key: text(q.Key), Value: &q.Value})
+			}
+		}
+		out = append(out, x)
+	}
+	return out
+}
+
+func toRule(r *model.ListenerRule) *elb.Rule {
+	return &elb.Rule{RuleArn: &r.ID, Priority: new(strconv.Itoa(r.Priority)), Conditions: toConditions(r.Conditions), Actions: toActions(r.Actions), IsDefault: new(false)}
+}
+
+// toDefault is the rule that a listener itself is.
+func toDefault(l *model.Listener) *elb.Rule {
+	return &elb.Rule{RuleArn: new(defaultRule(l)), Priority: new(defaultOrder), Conditions: []*elb.RuleCondition{}, Actions: toActions(l.Actions), IsDefault: new(true)}
+}
+
+func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRulesOutput, error) {
+	out := &elb.DescribeRulesOutput{Rules: []*elb.Rule{}}
+	for _, id := range in.RuleArns {
+		if l := listenerOf(c, id); l != nil {
+			out.Rules = append(out.Rules, toDefault(l))
+			continue
+		}
+		r, err := findRule(c, id)
+		if err != nil {
+			return nil, err
+		}
+		out.Rules = append(out.Rules, toRule(r))
+	}
+	if len(in.RuleArns) > 0 {
+		return out, nil
+	}
+	if in.ListenerArn == nil {
+		return nil, invalid("You must specify either listener rule ARNs or a listener ARN")
+	}
+	l, err := findListener(c, *in.ListenerArn)
+	if err != nil {
+		return nil, err
+	}
+	rules := slices.SortedFunc(store.ListenerRules.By(c, "listener", l.ID), func(x, y *model.ListenerRule) int { return cmp.Compare(x.Priority, y.Priority) })
+	rules = append(rules, &model.ListenerRule{Priority: maxPriority + 1})
+	p, err := page(c, "DescribeRules/"+l.ID, in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(p, slices.Values(rules), func(r *model.ListenerRule) string { return strconv.Itoa(100_000 + r.Priority) }, func(*model.ListenerRule) bool { return true })
+	for _, r := range found {
+		if r.Priority > maxPriority {
+			out.Rules = append(out.Rules, toDefault(l))
+		} else {
+			out.Rules = append(out.Rules, toRule(r))
+		}
+	}
+	out.NextMarker = next
+	return out, nil
+}
+
+func modifyRule(c *action.Call, in *elb.ModifyRuleInput) (*elb.ModifyRuleOutput, error) {
+	r, err := findRule(c, *in.RuleArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *r
+	if in.Conditions != nil {
+		if next.Conditions, err = conditionsOf(in.Conditions); err != nil {
+			return nil, err
+		}
+	}
+	if in.Actions != nil {
+		b := store.LoadBalancers.Get(c, store.Listeners.Get(c, r.Listener).Balancer)
+		if next.Actions, err = actionsOf(c, b, in.Actions); err != nil {
+			return nil, err
+		}
+	}
+	return &elb.ModifyRuleOutput{Rules: []*elb.Rule{toRule(&next)}}, store.ListenerRules.Put(c.Tx, &next)
+}
+
+func deleteRule(c *action.Call, in *elb.DeleteRuleInput) (*elb.DeleteRuleOutput, error) {
+	r, err := findRule(c, *in.RuleArn)
+	if err != nil {
+		return nil, err
+	}
+	return nil, store.ListenerRules.Delete(c.Tx, r.ID)
+}
+
+// setRulePriorities changes all at once, so that two rules can change places.
+func setRulePriorities(c *action.Call, in *elb.SetRulePrioritiesInput) (*elb.SetRulePrioritiesOutput, error) {
+	var changed []*model.ListenerRule
+	for _, p := range in.RulePriorities {
+		r, err := findRule(c, val(p.RuleArn))
+		if err != nil {
+			return nil, err
+		}
+		next := *r
+		if next.Priority = int(val(p.Priority)); next.Priority < 1 || next.Priority > maxPriority {
+			return nil, invalid("The priority '%d' must be between 1 and %d", next.Priority, maxPriority)
+		}
+		if err := store.ListenerRules.Put(c.Tx, &next); err != nil {
+			return nil, err
+		}
+		changed = append(changed, &next)
+	}
+	out := &elb.SetRulePrioritiesOutput{Rules: []*elb.Rule{}}
+	for _, r := range changed {
+		for o := range store.ListenerRules.By(c, "listener", r.Listener) {
+			if o.ID != r.ID && o.Priority == r.Priority {
+				return nil, apierr.New("PriorityInUse", "Priority '%d' is currently in use", r.Priority)
+			}
+		}
+		out.Rules = append(out.Rules, toRule(r))
+	}
+	return out, nil
+}

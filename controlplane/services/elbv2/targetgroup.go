@@ -1,0 +1,337 @@
+package elbv2
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const (
+	maxGroups  = 3000 // of an account in a region
+	maxTargets = 1000 // of a group
+)
+
+func registerGroups(r *wire.Registry[*action.Call]) {
+	const group = "targetgroup"
+	wire.Handle(r, partial(spec("CreateTargetGroup", group, true), "targets by instance or address"), createTargetGroup)
+	wire.Handle(r, spec("DescribeTargetGroups", group, false), describeTargetGroups)
+	wire.Handle(r, spec("ModifyTargetGroup", group, true), modifyTargetGroup)
+	wire.Handle(r, spec("DeleteTargetGroup", group, true), deleteTargetGroup)
+	wire.Handle(r, spec("DescribeTargetGroupAttributes", group, false), describeTargetGroupAttributes)
+	wire.Handle(r, spec("ModifyTargetGroupAttributes", group, true), modifyTargetGroupAttributes)
+}
+
+func isHTTP(protocol string) bool { return protocol == "HTTP" || protocol == "HTTPS" }
+
+func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
+	if g := store.TargetGroups.Get(c, id); g != nil && g.OwnedBy(c.Account, c.Region) {
+		return g, nil
+	}
+	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":targetgroup/") {
+		return nil, invalid("'%s' is not a valid target group ARN", clip(id))
+	}
+	return nil, notFound("TargetGroupNotFound", "One or more target groups")
+}
+
+func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.CreateTargetGroupOutput, error) {
+	if !c.Knows(4) {
+		return nil, store.ErrUpgrading
+	}
+	g := &model.TargetGroup{Owned: owner(c), Name: *in.Name, Type: model.TargetInstance, Protocol: val(in.Protocol), Version: val(in.ProtocolVersion), Port: int(val(in.Port)), VPC: val(in.VpcId), Created: c.Now()}
+	if in.TargetType != nil {
+		g.Type = *in.TargetType
+	}
+	if err := checkGroup(c, g, in); err != nil {
+		return nil, err
+	}
+	var err error
+	if g.Check, err = healthCheck(g, defaultCheck(g), &elb.ModifyTargetGroupInput{
+		HealthCheckProtocol: in.HealthCheckProtocol, HealthCheckPort: in.HealthCheckPort, HealthCheckPath: in.HealthCheckPath, HealthCheckEnabled: in.HealthCheckEnabled, HealthCheckIntervalSeconds: in.HealthCheckIntervalSeconds,
+		HealthCheckTimeoutSeconds: in.HealthCheckTimeoutSeconds, HealthyThresholdCount: in.HealthyThresholdCount, UnhealthyThresholdCount: in.UnhealthyThresholdCount, Matcher: in.Matcher,
+	}); err != nil {
+		return nil, err
+	}
+	if g.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	if was := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, g.Name)); was != nil {
+		if same := *g; !sameGroup(&same, was) {
+			return nil, apierr.New("DuplicateTargetGroupName", "A target group with the same name '%s' exists, but with different settings", g.Name)
+		}
+		return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, was)}}, nil
+	}
+	if n := store.TargetGroups.Count(c, "account", c.Account); n >= maxGroups {
+		return nil, apierr.New("TooManyTargetGroups", "The account has %d target groups, which is the most that it may have", n)
+	}
+	g.ID = arn(c, "targetgroup/"+g.Name+"/"+digits())
+	return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, g)}}, store.TargetGroups.Put(c.Tx, g)
+}
+
+func sameGroup(a, b *model.TargetGroup) bool {
+	return a.Type == b.Type && a.Protocol == b.Protocol && a.Version == b.Version && a.Port == b.Port && a.VPC == b.VPC && a.Check == b.Check
+}
+
+func checkGroup(c *action.Call, g *model.TargetGroup, in *elb.CreateTargetGroupInput) error {
+	if err := checkName("Target group", g.Name); err != nil {
+		return err
+	}
+	switch {
+	case g.Type != model.TargetInstance && g.Type != model.TargetIP:
+		return invalid("Target type '%s' is not supported. Use 'instance' or 'ip'", g.Type)
+	case val(in.IpAddressType) == "ipv6":
+		return invalid("IP address type 'ipv6' is not supported")
+	case g.Protocol == "":
+		return invalid("A protocol must be specified")
+	case g.Port == 0:
+		return invalid("A port must be specified")
+	case g.VPC == "":
+		return invalid("A VPC ID must be specified")
+	case g.Protocol == "GENEVE":
+		return invalid("Protocol 'GENEVE' is not supported: there are no gateway load balancers")
+	case g.Version != "" && !isHTTP(g.Protocol):
+		return invalid("Protocol version cannot be specified for a target group with protocol '%s'", g.Protocol)
+	case g.Version != "" && !slices.Contains([]string{"HTTP1", "HTTP2", "GRPC"}, g.Version):
+		return invalid("Protocol version '%s' must be one of 'HTTP1, HTTP2, GRPC'", clip(g.Version))
+	case g.Version == "" && isHTTP(g.Protocol):
+		g.Version = "HTTP1"
+	}
+	if v := store.VPCs.Get(c, g.VPC); v == nil || !v.OwnedBy(c.Account, c.Region) {
+		return invalid("The VPC ID '%s' is not found", clip(g.VPC))
+	}
+	return nil
+}
+
+// defaultCheck is how targets are looked at unless their owner says otherwise.
+func defaultCheck(g *model.TargetGroup) model.HealthCheck {
+	h := model.HealthCheck{Protocol: "TCP", Port: "traffic-port", Interval: 30, Timeout: 10, Healthy: 5, Unhealthy: 2}
+	if isHTTP(g.Protocol) {
+		h.Protocol, h.Timeout, h.Path, h.Matcher = "HTTP", 5, "/", "200"
+	}
+	if g.Version == "GRPC" {
+		h.Path, h.Matcher = "/AWS.ALB/healthcheck", "12"
+	}
+	return h
+}
+
+// healthCheck returns a health check with what a request changes.
+func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTargetGroupInput) (model.HealthCheck, error) {
+	if p := in.HealthCheckProtocol; p != nil && *p != h.Protocol {
+		if !slices.Contains([]string{"HTTP", "HTTPS", "TCP"}, *p) || *p == "TCP" && isHTTP(g.Protocol) {
+			return h, invalid("Health check protocol '%s' is not supported for a target group with protocol '%s'", *p, g.Protocol)
+		}
+		h.Protocol = *p
+		if isHTTP(*p) && h.Path == "" {
+			h.Path, h.Matcher = "/", "200-399"
+		} else if *p == "TCP" {
+			h.Path, h.Matcher = "", ""
+		}
+	}
+	if in.HealthCheckEnabled != nil {
+		h.Off = !*in.HealthCheckEnabled
+	}
+	for _, n := range []struct {
+		said        *int64
+		at          *int
+		least, most int64
+		what        string
+	}{
+		{in.HealthCheckIntervalSeconds, &h.Interval, 5, 300, "interval"}, {in.HealthCheckTimeoutSeconds, &h.Timeout, 2, 120, "timeout"},
+		{in.HealthyThresholdCount, &h.Healthy, 2, 10, "healthy threshold count"}, {in.UnhealthyThresholdCount, &h.Unhealthy, 2, 10, "unhealthy threshold count"},
+	} {
+		if n.said == nil {
+			continue
+		}
+		if *n.said < n.least || *n.said > n.most {
+			return h, invalid("Health check %s must be between '%d' and '%d'", n.what, n.least, n.most)
+		}
+		*n.at = int(*n.said)
+	}
+	if in.HealthCheckIntervalSeconds != nil && in.HealthCheckTimeoutSeconds == nil && h.Timeout >= h.Interval {
+		h.Timeout = max(2, h.Interval-1)
+	}
+	if h.Timeout >= h.Interval {
+		return h, invalid("Health check timeout '%d' must be smaller than the interval '%d'", h.Timeout, h.Interval)
+	}
+	if p := in.HealthCheckPort; p != nil {
+		if n, err := strconv.Atoi(*p); *p != "traffic-port" && (err != nil || n < 1 || n > 65535) {
+			return h, invalid("Health check port '%s' must be 'traffic-port' or a number between 1 and 65535", clip(*p))
+		}
+		h.Port = *p
+	}
+	if p := in.HealthCheckPath; p != nil {
+		if h.Protocol == "TCP" {
+			return h, invalid("Health check path cannot be specified for protocol 'TCP'")
+		}
+		if !strings.HasPrefix(*p, "/") || len(*p) > 1024 || strings.ContainsFunc(*p, func(r rune) bool { return r <= ' ' || r > '~' }) {
+			return h, invalid("Health check path '%s' must begin with '/', and have at most 1024 printable ASCII characters without blanks", clip(*p))
+		}
+		h.Path = *p
+	}
+	if m := in.Matcher; m != nil {
+		if h.Protocol == "TCP" {
+			return h, invalid("Health check matcher cannot be specified for protocol 'TCP'")
+		}
+		codes, most := val(m.HttpCode), 499
+		if g.Version == "GRPC" {
+			codes, most = val(m.GrpcCode), 99
+		}
+		if !codesValid(codes, most) {
+			return h, invalid("Health check matcher '%s' must be a code, codes with commas, or a range such as '200-299'", clip(codes))
+		}
+		h.Matcher = codes
+	}
+	return h, nil
+}
+
+func codesValid(codes string, most int) bool {
+	least := 200
+	if most < 200 {
+		least = 0
+	}
+	if len(codes) > 200 {
+		return false
+	}
+	for part := range strings.SplitSeq(codes, ",") {
+		from, to, ranged := strings.Cut(part, "-")
+		a, err := strconv.Atoi(from)
+		if err != nil || a < least || a > most || fmt.Sprint(a) != from {
+			return false
+		}
+		if b, err := strconv.Atoi(to); ranged && (err != nil || b < a || b > most) {
+			return false
+		}
+	}
+	return true
+}
+
+func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*elb.DescribeTargetGroupsOutput, error) {
+	out := &elb.DescribeTargetGroupsOutput{TargetGroups: []*elb.TargetGroup{}}
+	if len(in.TargetGroupArns) > 0 || len(in.Names) > 0 {
+		for _, id := range in.TargetGroupArns {
+			g, err := findGroup(c, id)
+			if err != nil {
+				return nil, err
+			}
+			out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
+		}
+		for _, name := range in.Names {
+			g := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, name))
+			if g == nil {
+				return nil, notFound("TargetGroupNotFound", "One or more target groups")
+			}
+			out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
+		}
+		return out, nil
+	}
+	if in.LoadBalancerArn != nil {
+		if _, err := findBalancer(c, *in.LoadBalancerArn); err != nil {
+			return nil, err
+		}
+	}
+	p, err := page(c, "DescribeTargetGroups", in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(p, store.TargetGroups.ByFrom(c, "account", c.Account, p.After()), func(g *model.TargetGroup) string { return g.ID }, func(g *model.TargetGroup) bool {
+		return g.Region == c.Region && (in.LoadBalancerArn == nil || balancing.BalancerOf(c, g.ID) == *in.LoadBalancerArn)
+	})
+	for _, g := range found {
+		out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
+	}
+	out.NextMarker = next
+	return out, nil
+}
+
+func toGroup(r store.Reader, g *model.TargetGroup) *elb.TargetGroup {
+	h := g.Check
+	out := &elb.TargetGroup{
+		TargetGroupArn: &g.ID, TargetGroupName: &g.Name, Protocol: &g.Protocol, Port: new(int64(g.Port)), VpcId: &g.VPC, TargetType: &g.Type, ProtocolVersion: text(g.Version), IpAddressType: new("ipv4"),
+		HealthCheckProtocol: &h.Protocol, HealthCheckPort: &h.Port, HealthCheckEnabled: new(!h.Off), HealthCheckPath: text(h.Path), HealthCheckIntervalSeconds: new(int64(h.Interval)), HealthCheckTimeoutSeconds: new(int64(h.Timeout)),
+		HealthyThresholdCount: new(int64(h.Healthy)), UnhealthyThresholdCount: new(int64(h.Unhealthy)), LoadBalancerArns: []string{},
+	}
+	switch {
+	case h.Matcher == "":
+	case g.Version == "GRPC":
+		out.Matcher = &elb.Matcher{GrpcCode: &h.Matcher}
+	default:
+		out.Matcher = &elb.Matcher{HttpCode: &h.Matcher}
+	}
+	if b := balancing.BalancerOf(r, g.ID); b != "" {
+		out.LoadBalancerArns = []string{b}
+	}
+	return out
+}
+
+func modifyTargetGroup(c *action.Call, in *elb.ModifyTargetGroupInput) (*elb.ModifyTargetGroupOutput, error) {
+	g, err := findGroup(c, *in.TargetGroupArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *g
+	if next.Check, err = healthCheck(g, g.Check, in); err != nil {
+		return nil, err
+	}
+	return &elb.ModifyTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, &next)}}, store.TargetGroups.Put(c.Tx, &next)
+}
+
+// deleteTargetGroup succeeds for one that is gone, too.
+func deleteTargetGroup(c *action.Call, in *elb.DeleteTargetGroupInput) (*elb.DeleteTargetGroupOutput, error) {
+	g, err := findGroup(c, *in.TargetGroupArn)
+	if apierr.Is(err, "TargetGroupNotFound") {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if balancing.BalancerOf(c, g.ID) != "" {
+		return nil, apierr.New("ResourceInUse", "Target group '%s' is currently in use by a listener or a rule", g.ID)
+	}
+	for t := range store.Targets.By(c, "group", g.ID) {
+		if err := store.Targets.Delete(c.Tx, t.ID); err != nil {
+			return nil, err
+		}
+	}
+	return nil, store.TargetGroups.Delete(c.Tx, g.ID)
+}
+
+func describeTargetGroupAttributes(c *action.Call, in *elb.DescribeTargetGroupAttributesInput) (*elb.DescribeTargetGroupAttributesOutput, error) {
+	g, err := findGroup(c, *in.TargetGroupArn)
+	if err != nil {
+		return nil, err
+	}
+	return &elb.DescribeTargetGroupAttributesOutput{Attributes: toGroupAttributes(g)}, nil
+}
+
+func toGroupAttributes(g *model.TargetGroup) (out []*elb.TargetGroupAttribute) {
+	keys, value := all(groupAttributes(g), g.Attributes)
+	for _, k := range keys {
+		out = append(out, &elb.TargetGroupAttribute{Key: &k, Value: new(value[k])})
+	}
+	return out
+}
+
+func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttributesInput) (*elb.ModifyTargetGroupAttributesOutput, error) {
+	g, err := findGroup(c, *in.TargetGroupArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *g
+	for _, a := range in.Attributes {
+		if next.Attributes, err = set(groupAttributes(g), "Target group", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+			return nil, err
+		}
+	}
+	if next.Attributes[attrSticky] == "true" && next.Attributes[attrStickyType] == "app_cookie" && next.Attributes[attrStickyCookie] == "" {
+		return nil, invalid("A cookie name must be specified for application-based stickiness")
+	}
+	return &elb.ModifyTargetGroupAttributesOutput{Attributes: toGroupAttributes(&next)}, store.TargetGroups.Put(c.Tx, &next)
+}

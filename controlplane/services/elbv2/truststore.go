@@ -1,0 +1,180 @@
+package elbv2
+
+import (
+	"crypto/x509"
+	"encoding/pem"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const (
+	maxTrustStores = 20 // of an account in a region, as at AWS
+	// parameterBucket stands where the API wants a bucket of S3, which Mica lacks. The object's key is then a parameter's name.
+	parameterBucket = "ssm"
+)
+
+// bundles returns the value of one of the caller's parameters.
+type bundles func(c *action.Call, name string) (string, error)
+
+func (b bundles) register(r *wire.Registry[*action.Call]) {
+	const resource = "truststore"
+	wire.Handle(r, partial(spec("CreateTrustStore", resource, true), "the bundle is a parameter of Systems Manager; no revocation lists"), b.create)
+	wire.Handle(r, spec("ModifyTrustStore", resource, true), b.modify)
+	wire.Handle(r, spec("DescribeTrustStores", resource, false), describeTrustStores)
+	wire.Handle(r, spec("DescribeTrustStoreAssociations", resource, false), describeTrustStoreUsers)
+	wire.Handle(r, spec("DeleteTrustStore", resource, true), deleteTrustStore)
+}
+
+// read returns the certificates of a bundle, encoded again: nothing else of it reaches a host.
+func (b bundles) read(c *action.Call, bucket, key string) (out []string, err error) {
+	text := ""
+	if bucket == parameterBucket {
+		text, err = b(c, key)
+	}
+	if text == "" || err != nil {
+		return nil, apierr.New("CaCertificatesBundleNotFound", "Put the bundle into a parameter (aws ssm put-parameter --tier Advanced), and give '%s' as the bucket and the parameter's name as the key", parameterBucket)
+	}
+	for block, rest := pem.Decode([]byte(strings.TrimPrefix(text, "\ufeff"))); block != nil; block, rest = pem.Decode(rest) {
+		if x, err := x509.ParseCertificate(block.Bytes); err != nil || !x.IsCA {
+			return nil, apierr.New("InvalidCaCertificatesBundle", "Part %d of the bundle is not the certificate of an authority", len(out)+1)
+		}
+		out = append(out, string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: block.Bytes})))
+	}
+	if out == nil {
+		return nil, apierr.New("InvalidCaCertificatesBundle", "The bundle has no certificate in PEM")
+	}
+	return out, nil
+}
+
+// bundleAccess is the parameter that the caller must be allowed to read.
+func bundleAccess(c *action.Call, key *string) wire.Resource {
+	name := val(key)
+	if !strings.HasPrefix(name, "arn:") {
+		name, _, _ = strings.Cut(name, ":") // a version or a label may follow
+		name = "arn:aws:ssm:" + c.Region + ":" + c.Account + ":parameter/" + strings.TrimPrefix(name, "/")
+	}
+	return wire.Resource{ARN: name, Action: "ssm:GetParameter"}
+}
+
+func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.CreateTrustStoreOutput, err error) {
+	s := &model.TrustStore{ID: arn(c, "truststore/"+*in.Name+"/"+digits()), Owned: owner(c), Name: *in.Name}
+	if err := checkName("Trust store", s.Name); err != nil {
+		return nil, err
+	}
+	if store.TrustStores.Has(c, "name", store.Key(c.Account, c.Region, s.Name)) {
+		return nil, apierr.New("DuplicateTrustStoreName", "A trust store with the name '%s' exists", s.Name)
+	}
+	if store.TrustStores.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxTrustStores {
+		return nil, apierr.New("TooManyTrustStores", "The account has %d trust stores, which is the most that it may have", maxTrustStores)
+	}
+	if s.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	if s.Certificates, err = b.read(c, *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key); err != nil {
+		return nil, err
+	}
+	return &elb.CreateTrustStoreOutput{TrustStores: []*elb.TrustStore{toTrustStore(s)}}, store.TrustStores.Put(c.Tx, s)
+}
+
+// findTrustStore returns a copy of one of the caller's.
+func findTrustStore(c *action.Call, id string) (*model.TrustStore, error) {
+	if s := store.TrustStores.Get(c, id); s != nil && s.OwnedBy(c.Account, c.Region) {
+		return new(*s), nil
+	}
+	return nil, notFound("TrustStoreNotFound", "One or more trust stores")
+}
+
+func (b bundles) modify(c *action.Call, in *elb.ModifyTrustStoreInput) (*elb.ModifyTrustStoreOutput, error) {
+	s, err := findTrustStore(c, *in.TrustStoreArn)
+	if err == nil {
+		s.Certificates, err = b.read(c, *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &elb.ModifyTrustStoreOutput{TrustStores: []*elb.TrustStore{toTrustStore(s)}}, store.TrustStores.Put(c.Tx, s)
+}
+
+func toTrustStore(s *model.TrustStore) *elb.TrustStore {
+	return &elb.TrustStore{Name: &s.Name, TrustStoreArn: &s.ID, Status: new("ACTIVE"), NumberOfCaCertificates: new(int64(len(s.Certificates))), TotalRevokedEntries: new(int64)}
+}
+
+func describeTrustStores(c *action.Call, in *elb.DescribeTrustStoresInput) (*elb.DescribeTrustStoresOutput, error) {
+	p, err := page(c, "DescribeTrustStores", in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Collect(store.TrustStores.Prefix(c, "name", store.Key(c.Account, c.Region, "")))
+	named := slices.Concat(in.TrustStoreArns, in.Names)
+	for _, name := range named {
+		if !slices.ContainsFunc(all, func(s *model.TrustStore) bool { return s.ID == name || s.Name == name }) {
+			return nil, notFound("TrustStoreNotFound", "One or more trust stores")
+		}
+	}
+	rows, next := wire.Take(p, slices.Values(all), func(s *model.TrustStore) string { return s.Name },
+		func(s *model.TrustStore) bool {
+			return named == nil || slices.Contains(named, s.ID) || slices.Contains(named, s.Name)
+		})
+	out := &elb.DescribeTrustStoresOutput{TrustStores: []*elb.TrustStore{}, NextMarker: next}
+	for _, s := range rows {
+		out.TrustStores = append(out.TrustStores, toTrustStore(s))
+	}
+	return out, nil
+}
+
+func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociationsInput) (*elb.DescribeTrustStoreAssociationsOutput, error) {
+	s, err := findTrustStore(c, *in.TrustStoreArn)
+	if err != nil {
+		return nil, err
+	}
+	p, err := page(c, s.ID, in.PageSize, in.Marker)
+	if err != nil {
+		return nil, err
+	}
+	rows, next := wire.Take(p, store.Listeners.By(c, "trust_store", s.ID), func(l *model.Listener) string { return l.ID }, func(*model.Listener) bool { return true })
+	out := &elb.DescribeTrustStoreAssociationsOutput{TrustStoreAssociations: []*elb.TrustStoreAssociation{}, NextMarker: next}
+	for _, l := range rows {
+		out.TrustStoreAssociations = append(out.TrustStoreAssociations, &elb.TrustStoreAssociation{ResourceArn: &l.ID})
+	}
+	return out, nil
+}
+
+func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.DeleteTrustStoreOutput, error) {
+	s, err := findTrustStore(c, *in.TrustStoreArn)
+	if err != nil {
+		return nil, err
+	}
+	if store.Listeners.Has(c, "trust_store", s.ID) {
+		return nil, apierr.New("TrustStoreInUse", "The trust store '%s' is currently in use by a listener", s.ID)
+	}
+	return &elb.DeleteTrustStoreOutput{}, store.TrustStores.Delete(c.Tx, s.ID)
+}
+
+// shapeMutual takes what a listener does with the certificates of clients.
+func shapeMutual(c *action.Call, l *model.Listener, in *elb.MutualAuthenticationAttributes) error {
+	mode, trusted := val(val(in).Mode), val(val(in).TrustStoreArn)
+	switch {
+	case in == nil && l.Protocol == "HTTPS": // it stays as it is
+	case in == nil, mode == "off":
+		l.Mutual = model.MutualTLS{}
+	case l.Protocol != "HTTPS":
+		return invalid("Mutual authentication is for HTTPS listeners")
+	case mode != "verify" && mode != "passthrough", (mode == "verify") != (trusted != ""):
+		return invalid("The mode of mutual authentication is off, passthrough, or verify, which alone takes a trust store")
+	case !c.Knows(5):
+		return store.ErrUpgrading
+	default:
+		if _, err := findTrustStore(c, trusted); err != nil && trusted != "" {
+			return err
+		}
+		l.Mutual = model.MutualTLS{Mode: mode, TrustStore: trusted, AnyAge: val(in.IgnoreClientCertificateExpiry)}
+	}
+	return nil
+}

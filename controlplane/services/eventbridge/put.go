@@ -1,0 +1,84 @@
+package eventbridge
+
+import (
+	"encoding/json"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// maxEvents is how large the events of one request are together, in bytes.
+const maxEvents = 256 << 10
+
+// putEvents takes events of the account's own. Each is taken or refused by itself.
+func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.PutEventsResponse, error) {
+	if in.EndpointId != nil {
+		return nil, invalid("There are no global endpoints here: leave EndpointId out.")
+	}
+	size := 0
+	for _, e := range in.Entries {
+		size += len(val(e.Detail)) + len(val(e.Source)) + len(val(e.DetailType))
+		for _, r := range e.Resources {
+			size += len(r)
+		}
+	}
+	if size > maxEvents {
+		return nil, invalid("Total size of the entries in the request is over the limit: %d bytes of %d.", size, maxEvents)
+	}
+	out := &events.PutEventsResponse{FailedEntryCount: new(int64(0)), Entries: []*events.PutEventsResultEntry{}}
+	for _, e := range in.Entries {
+		if code, why := refuse(c, e); code != "" {
+			*out.FailedEntryCount++
+			out.Entries = append(out.Entries, &events.PutEventsResultEntry{ErrorCode: &code, ErrorMessage: &why})
+			continue
+		}
+		at := c.Now()
+		if e.Time != nil {
+			at = e.Time.UTC()
+		}
+		row := eventbus.New(model.Owned{Account: c.Account, Region: c.Region}, c.Now(), *e.Source, *e.DetailType, e.Resources, json.RawMessage(*e.Detail))
+		row.Time = at
+		if err := eventbus.Keep(c.Tx, row); err != nil {
+			return nil, err
+		}
+		out.Entries = append(out.Entries, &events.PutEventsResultEntry{EventId: new(eventbus.PublicID(row))})
+	}
+	return out, nil
+}
+
+// refuse says what is wrong with an event; an empty code is nothing.
+func refuse(c *action.Call, e *events.PutEventsRequestEntry) (code, why string) {
+	switch {
+	case val(e.Source) == "":
+		return "InvalidArgument", "Parameter Source is not valid. Reason: Source is a required argument."
+	case val(e.DetailType) == "":
+		return "InvalidArgument", "Parameter DetailType is not valid. Reason: DetailType is a required argument."
+	case val(e.Detail) == "":
+		return "InvalidArgument", "Parameter Detail is not valid. Reason: Detail is a required argument."
+	case strings.HasPrefix(*e.Source, "aws."):
+		return "NotAuthorizedForSourceException", "Not authorized for the source."
+	case onDefault(c, e.EventBusName) != nil:
+		return "ResourceNotFoundException", "The event bus does not exist: the default one is all that there is."
+	}
+	var object map[string]json.RawMessage
+	if json.Unmarshal([]byte(*e.Detail), &object) != nil || object == nil {
+		return "MalformedDetail", "Detail is malformed."
+	}
+	return "", ""
+}
+
+func (a *API) testEventPattern(_ *action.Call, in *events.TestEventPatternRequest) (*events.TestEventPatternResponse, error) {
+	p, err := pattern.Compile(*in.EventPattern)
+	if err != nil {
+		return nil, badPattern(err)
+	}
+	ok, err := p.Match([]byte(*in.Event))
+	if err != nil {
+		return nil, invalid("Parameter Event is not valid: %s.", clip(err.Error()))
+	}
+	return &events.TestEventPatternResponse{Result: &ok}, nil
+}

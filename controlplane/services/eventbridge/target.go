@@ -1,0 +1,183 @@
+package eventbridge
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// What targets that say nothing get, as at AWS.
+const (
+	usualRetries = 185
+	usualAge     = 24 * time.Hour
+)
+
+func (a *API) putTargets(c *action.Call, in *events.PutTargetsRequest) (*events.PutTargetsResponse, error) {
+	r, err := rule(c, *in.Rule, in.EventBusName)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(r.All())
+	for _, t := range in.Targets {
+		next, err := a.target(c, t)
+		if err != nil {
+			return nil, err
+		}
+		if i := slices.IndexFunc(all, func(have model.EventTarget) bool { return have.ID == next.ID }); i >= 0 {
+			all[i] = *next
+		} else {
+			all = append(all, *next)
+		}
+	}
+	if len(all) > maxTargets {
+		return nil, apierr.New("LimitExceededException", "The requested resource exceeds the maximum number allowed: %d targets of a rule.", maxTargets)
+	}
+	r.Keep(all, c.Knows(3))
+	return &events.PutTargetsResponse{FailedEntryCount: new(int64(0)), FailedEntries: []*events.PutTargetsResultEntry{}}, store.EventRules.Put(c.Tx, r)
+}
+
+func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, error) {
+	out := &model.EventTarget{ID: *in.Id, ARN: *in.Arn, Role: val(in.RoleArn), Input: val(in.Input), InputPath: val(in.InputPath), Retries: usualRetries, MaxAge: usualAge}
+	if !nameForm.MatchString(out.ID) {
+		return nil, invalid("The target's id %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", clip(out.ID))
+	}
+	if a.deps.Target == nil {
+		return nil, invalid("There are no targets in this cloud.")
+	}
+	if err := a.deps.Target(c.Account, out.ARN); err != nil {
+		return nil, invalid("Provided Arn %s is not valid: %s.", clip(out.ARN), err.Error())
+	}
+	if in.KinesisParameters != nil || in.RunCommandParameters != nil || in.EcsParameters != nil || in.BatchParameters != nil || in.SqsParameters != nil || in.RedshiftDataParameters != nil || in.SageMakerPipelineParameters != nil || in.AppSyncParameters != nil || in.DeadLetterConfig != nil {
+		return nil, invalid("The target %s has parameters of a service that is not here.", out.ID)
+	}
+	if h := in.HttpParameters; h != nil {
+		if len(h.PathParameterValues) > 0 {
+			return nil, invalid("PathParameterValues are not supported: write them into the URL.")
+		}
+		out.Headers, out.Query = h.HeaderParameters, h.QueryStringParameters
+	}
+	if p := in.RetryPolicy; p != nil {
+		if p.MaximumRetryAttempts != nil {
+			out.Retries = int(*p.MaximumRetryAttempts)
+		}
+		if p.MaximumEventAgeInSeconds != nil {
+			out.MaxAge = time.Duration(*p.MaximumEventAgeInSeconds) * time.Second
+		}
+	}
+	return out, input(in, out)
+}
+
+// input checks what is to be sent instead of the event.
+func input(in *events.Target, out *model.EventTarget) error {
+	ways := 0
+	if out.Input != "" {
+		if ways++; !json.Valid([]byte(out.Input)) {
+			return invalid("JSON syntax error in input for target %s.", out.ID)
+		}
+	}
+	if out.InputPath != "" {
+		ways++
+		if err := eventbus.CheckPath(out.InputPath); err != nil {
+			return invalid("Invalid InputPath for target %s: %s.", out.ID, clip(err.Error()))
+		}
+	}
+	if t := in.InputTransformer; t != nil {
+		ways++
+		out.Template, out.Paths = *t.InputTemplate, t.InputPathsMap
+		for _, path := range out.Paths {
+			if err := eventbus.CheckPath(path); err != nil {
+				return invalid("Invalid InputPathsMap for target %s: %s.", out.ID, clip(err.Error()))
+			}
+		}
+	}
+	if ways > 1 {
+		return invalid("Only one of Input, InputPath, or InputTransformer must be provided for target %s.", out.ID)
+	}
+	return nil
+}
+
+func (a *API) removeTargets(c *action.Call, in *events.RemoveTargetsRequest) (*events.RemoveTargetsResponse, error) {
+	r, err := rule(c, *in.Rule, in.EventBusName)
+	if err != nil {
+		return nil, err
+	}
+	out := &events.RemoveTargetsResponse{FailedEntryCount: new(int64(0)), FailedEntries: []*events.RemoveTargetsResultEntry{}}
+	all := slices.Clone(r.All())
+	for _, id := range in.Ids {
+		i := slices.IndexFunc(all, func(t model.EventTarget) bool { return t.ID == id })
+		if i < 0 {
+			out.FailedEntries = append(out.FailedEntries, &events.RemoveTargetsResultEntry{TargetId: &id, ErrorCode: new("ResourceNotFoundException"), ErrorMessage: new("Rule does not have this target.")})
+			*out.FailedEntryCount++
+			continue
+		}
+		all = slices.Delete(all, i, i+1)
+	}
+	r.Keep(all, c.Knows(3))
+	return out, store.EventRules.Put(c.Tx, r)
+}
+
+func showTarget(t *model.EventTarget) *events.Target {
+	text := func(s string) *string {
+		if s == "" {
+			return nil
+		}
+		return &s
+	}
+	out := &events.Target{Id: &t.ID, Arn: &t.ARN, RoleArn: text(t.Role), Input: text(t.Input), InputPath: text(t.InputPath)}
+	if t.Template != "" {
+		out.InputTransformer = &events.InputTransformer{InputTemplate: &t.Template, InputPathsMap: t.Paths}
+	}
+	if len(t.Headers)+len(t.Query) > 0 {
+		out.HttpParameters = &events.HttpParameters{HeaderParameters: t.Headers, QueryStringParameters: t.Query}
+	}
+	if t.Retries != usualRetries || t.MaxAge != usualAge {
+		out.RetryPolicy = &events.RetryPolicy{MaximumRetryAttempts: new(int64(t.Retries)), MaximumEventAgeInSeconds: new(int64(t.MaxAge / time.Second))}
+	}
+	return out
+}
+
+func (a *API) listTargetsByRule(c *action.Call, in *events.ListTargetsByRuleRequest) (*events.ListTargetsByRuleResponse, error) {
+	r, err := rule(c, *in.Rule, in.EventBusName)
+	if err != nil {
+		return nil, err
+	}
+	p, err := page(c, "ListTargetsByRule "+r.Name, in.Limit, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(r.All())
+	slices.SortFunc(all, func(x, y model.EventTarget) int { return strings.Compare(x.ID, y.ID) })
+	found, next := wire.Take(p, slices.Values(all), func(t model.EventTarget) string { return t.ID }, func(model.EventTarget) bool { return true })
+	out := &events.ListTargetsByRuleResponse{Targets: []*events.Target{}, NextToken: next}
+	for _, t := range found {
+		out.Targets = append(out.Targets, showTarget(&t))
+	}
+	return out, nil
+}
+
+func (a *API) listRuleNamesByTarget(c *action.Call, in *events.ListRuleNamesByTargetRequest) (*events.ListRuleNamesByTargetResponse, error) {
+	if err := onDefault(c, in.EventBusName); err != nil {
+		return nil, err
+	}
+	p, err := page(c, "ListRuleNamesByTarget "+*in.TargetArn, in.Limit, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	found, next := rules(c, p, func(r *model.EventRule) bool {
+		return slices.ContainsFunc(r.All(), func(t model.EventTarget) bool { return t.ARN == *in.TargetArn })
+	})
+	out := &events.ListRuleNamesByTargetResponse{RuleNames: []string{}, NextToken: next}
+	for _, r := range found {
+		out.RuleNames = append(out.RuleNames, r.Name)
+	}
+	return out, nil
+}

@@ -1,0 +1,349 @@
+package iam
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Access decides what callers may do, by the policies of their account. An account's root may do
+// everything, and costs nothing. It implements the server's Authorizer.
+type Access struct {
+	mu   sync.Mutex
+	made editions
+	all  map[wanted]*policy.Policies
+}
+
+// editions say which state the policies that are kept were made of.
+type editions struct{ identities, managed store.Edition }
+
+// wanted is what policies are kept by. A session with policies of its own has its credentials
+// in it.
+type wanted struct{ identity, session, action string }
+
+// cachedPolicies bounds what is kept, which begins again then.
+const cachedPolicies = 10000
+
+// Authorize implements the server's Authorizer.
+func (a *Access) Authorize(c *action.Call, want wire.Access) error {
+	if c.Identity.IsNobody() && want.Action != "sts:AssumeRoleWithWebIdentity" {
+		return auth.Unknown(c.Identity.Service)
+	}
+	if err := stands(c); err != nil {
+		return err
+	}
+	if s := c.Identity.Session; s != nil && s.Federated != "" && want.Action != "sts:GetCallerIdentity" && (strings.HasPrefix(want.Action, "iam:") || strings.HasPrefix(want.Action, "sts:")) {
+		return apierr.WithStatus(403, "AccessDenied", "Cannot call %s with the credentials of a federated user", want.Action)
+	}
+	if c.Identity.IsRoot() || unasked[want.Action] {
+		return nil
+	}
+	who, err := callerOf(c)
+	if err != nil {
+		return err
+	}
+	v, err := a.decide(c, who, want)
+	if err != nil || v.Effect == policy.Allowed || v.Effect == policy.ImplicitDeny && ownPassword(c, who, want.Action) {
+		return err
+	}
+	err = refusal("UnauthorizedOperation", who.Principal, v.about, v.Decision)
+	if e, ok := errors.AsType[*apierr.Error](err); ok && strings.HasPrefix(want.Action, "ec2:") {
+		if sealed := auth.SealMessage(c.Tx, c.Account, explained(who, v.about, v.context, v.Decision)); sealed != "" {
+			e.Message += ". Encoded authorization failure message: " + sealed
+		}
+	}
+	return err
+}
+
+// ownPassword reports whether an account lets its users change their password whatever their policies say.
+func ownPassword(c *action.Call, who *caller, name string) bool {
+	if name != "iam:ChangePassword" && name != "iam:GetAccountPasswordPolicy" || who.Principal.Kind != policy.User || who.session != nil {
+		return false
+	}
+	p := passwordPolicy(c.Tx, c.Account)
+	return p != nil && p.UsersChange
+}
+
+// verdict is what was decided of a call, and on which of its resources.
+type verdict struct {
+	policy.Decision
+	about   wire.Resource
+	context policy.Context
+}
+
+// decide returns the decision on that of a call's resources which is allowed least.
+func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst verdict, err error) {
+	about := want.Resources()
+	if len(about) == 0 {
+		about = []wire.Resource{{ARN: "*"}}
+	}
+	common := who.context(c)
+	for _, r := range about {
+		r.Action = cmp.Or(r.Action, want.Action)
+		policies, err := a.policies(c, who, r.Action)
+		if err != nil {
+			return worst, err
+		}
+		key := keyOf(c.Tx, r)
+		if key != nil {
+			policies = underKey(policies, key)
+		}
+		cases, ok := casesOf(r.Keys)
+		if !ok {
+			return worst, apierr.WithStatus(403, "UnauthorizedOperation", "Of %s many tags differ in nothing but upper and lower case, and policies cannot tell them apart. Only the account's root may do this to it.", r.ARN)
+		}
+		for _, keys := range cases {
+			ctx := common
+			if len(keys) > 0 {
+				ctx = common.With(keys)
+			}
+			d := policy.Decide(&policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: c.Account, Context: ctx}, policies)
+			if key != nil && d.Effect == policy.ImplicitDeny {
+				if g := grantOf(c.Tx, key, who.Principal, r); g != nil {
+					d = policy.Decision{By: []policy.Match{{Policy: "the grant " + g.ID, Sort: policy.OfResource, Statement: new(policy.Statement)}}}
+				}
+			}
+			if d.Effect > worst.Effect || worst.about.ARN == "" {
+				worst = verdict{d, r, ctx}
+			}
+		}
+	}
+	return worst, nil
+}
+
+// stands refuses a call whose key has ended. The server that checked the signature may not have known yet;
+// this one judges by a state that has all that was answered before.
+func stands(c *action.Call) error {
+	id := c.Identity.AccessKey
+	if s := c.Identity.Session; s != nil {
+		id = s.By
+	}
+	if id == "" {
+		return nil
+	}
+	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(time.Now()) {
+		return auth.Unknown(c.Identity.Service)
+	}
+	return nil
+}
+
+// unasked are actions that policies do not decide here. AssumeRole looks at the role's trust policy, too,
+// and the others are for everybody.
+var unasked = map[string]bool{"sts:AssumeRole": true, "sts:AssumeRoleWithWebIdentity": true, "sts:GetCallerIdentity": true, "sts:GetSessionToken": true}
+
+// caller is the sender of a request, with the identity whose policies count: a user, or the role of a session.
+// Of an account's root there is none.
+type caller struct {
+	policy.Principal
+	*model.Identity
+	session *action.Session
+}
+
+func callerOf(c *action.Call) (*caller, error) {
+	out := &caller{session: c.Identity.Session}
+	switch {
+	case c.Identity.IsRoot():
+		out.Principal = policy.Principal{Kind: policy.Root, Account: c.Identity.Account}
+		return out, nil
+	case out.session != nil && out.session.Federated != "" && c.Identity.User == root:
+		out.Principal = policy.Principal{Kind: policy.User, Account: c.Identity.Account, Federated: out.session.Federated}
+		return out, nil
+	case out.session != nil && out.session.Role != "":
+		out.Identity = store.Identities.Get(c.Tx, out.session.Role)
+	default:
+		out.Identity = store.Identities.First(c.Tx, "name", store.IAMName(c.Identity.Account, model.IAMUser, c.Identity.User))
+	}
+	if out.Identity == nil { // it is gone, and what was signed with it ends
+		return nil, apierr.WithStatus(403, "InvalidClientTokenId", "The security token included in the request is invalid.")
+	}
+	out.Principal = principalOf(out.Identity)
+	if out.Principal.Kind == policy.Session {
+		out.Principal.Session = out.session.Name
+	}
+	if out.session != nil {
+		out.Principal.Federated = out.session.Federated
+	}
+	return out, nil
+}
+
+// policies returns all that says what a caller may do.
+func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
+	out, err := new(policy.Policies), error(nil)
+	if who.Identity != nil {
+		out, err = stored.of(r, who.Identity)
+	} else if who.session != nil && who.session.Federated != "" { // by the account's root, who may do everything
+		all, err := stored.managed(r, who.Principal.Account, "arn:aws:iam::aws:policy/AdministratorAccess")
+		if err != nil {
+			return nil, err
+		}
+		out.Identity = append(out.Identity, all)
+	}
+	if err != nil || who.session == nil {
+		return out, err
+	}
+	if who.session.Federated != "" { // who gets no policies may do nothing
+		out.Session = []policy.Attached{}
+	}
+	for i, text := range who.session.Policies {
+		p, err := stored.read(policy.Identity, "of the session", text)
+		if strings.HasPrefix(text, "arn:") {
+			p, err = stored.managed(r, who.Principal.Account, text)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("session policy %d: %w", i, err)
+		}
+		out.Session = append(out.Session, p)
+	}
+	return out, nil
+}
+
+// refusal says who may not do what, to which resource, and why.
+func refusal(code string, p policy.Principal, r wire.Resource, d policy.Decision) error {
+	because := "no " + string(d.Missing) + " allows the " + r.Action + " action"
+	if d.Effect == policy.ExplicitDeny {
+		because = "it is " + d.String()
+	}
+	return apierr.WithStatus(403, code, "You are not authorized to perform this operation. User: %s is not authorized to perform: %s on resource: %s because %s", p.SessionARN(), r.Action, r.ARN, because)
+}
+
+// policies returns what an identity's policies say of an action. They are made once for each
+// state of IAM's tables.
+func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Policies, error) {
+	now := editions{store.Identities.Edition(c.Tx), store.ManagedPolicies.Edition(c.Tx)}
+	key := wanted{identity: who.Principal.Account, action: name}
+	if who.Identity != nil {
+		key.identity = who.Identity.ID
+	}
+	if who.session != nil && (len(who.session.Policies) > 0 || who.session.Federated != "") {
+		key.session = c.Identity.AccessKey
+	}
+	a.mu.Lock()
+	if a.made != now || len(a.all) >= cachedPolicies {
+		a.made, a.all = now, map[wanted]*policy.Policies{}
+	}
+	p := a.all[key]
+	a.mu.Unlock()
+	if p != nil {
+		return p, nil
+	}
+	whole, err := who.policies(c.Tx)
+	if err != nil {
+		return nil, err
+	}
+	p = whole.For(name)
+	a.mu.Lock()
+	if a.made == now {
+		a.all[key] = p
+	}
+	a.mu.Unlock()
+	return p, nil
+}
+
+// maxCases bounds what one resource's keys are judged as.
+const maxCases = 81
+
+// casesOf makes contexts of a resource's keys. Tags may differ in case alone, and condition keys then
+// mean each of them: there is a context with each, and one with none, and all must allow. So nobody
+// passes a condition, nor a denial, by adding a tag.
+func casesOf(keys map[string][]string) (cases []policy.Context, ok bool) {
+	plain := contextOf(keys)
+	cases = []policy.Context{plain}
+	if len(plain) == len(keys) {
+		return cases, true
+	}
+	alike := map[string][][]string{}
+	for k, v := range keys {
+		if name := strings.ToLower(k); plain[name] == nil {
+			alike[name] = append(alike[name], v)
+		}
+	}
+	for name, values := range alike {
+		if len(cases)*(len(values)+1) > maxCases {
+			return nil, false
+		}
+		for _, c := range slices.Clone(cases) {
+			for _, v := range values {
+				with := policy.Context{}
+				with.Set(name, v...)
+				cases = append(cases, c.With(with))
+			}
+		}
+	}
+	return cases, true
+}
+
+// contextOf makes a context of a resource's keys. Of tags that differ in case alone none is there.
+func contextOf(keys map[string][]string) policy.Context {
+	times := map[string]int{}
+	for k := range keys {
+		times[strings.ToLower(k)]++
+	}
+	out := make(policy.Context, len(keys))
+	for k, v := range keys {
+		if times[strings.ToLower(k)] == 1 {
+			out.Set(k, v...)
+		}
+	}
+	return out
+}
+
+// context returns the condition keys that do not depend on the resource.
+func (who *caller) context(c *action.Call) policy.Context {
+	out := keysOfPrincipal(who.Principal)
+	tags := map[string]string{}
+	if who.Identity != nil {
+		maps.Copy(tags, who.Identity.Tags)
+	}
+	if s := who.session; s != nil {
+		for k, v := range s.Tags { // they take the place of the role's
+			maps.DeleteFunc(tags, func(have, _ string) bool { return folded(have) == folded(k) })
+			tags[k] = v
+		}
+		out.Set("aws:TokenIssueTime", s.Issued.Format(time.RFC3339))
+		out.Set("aws:MultiFactorAuthPresent", strconv.FormatBool(!s.MFA.IsZero()))
+		if !s.MFA.IsZero() {
+			out.Set("aws:MultiFactorAuthAge", strconv.Itoa(int(time.Since(s.MFA).Seconds())))
+		}
+		if s.Provider != "" {
+			out.Set("aws:FederatedProvider", s.Provider)
+		}
+		if s.Instance != "" {
+			out.Set("ec2:SourceInstanceARN", s.Instance)
+		}
+	}
+	out.Tags("aws:PrincipalTag", tags)
+	now := time.Now().UTC()
+	out.Set("aws:CurrentTime", now.Format(time.RFC3339))
+	out.Set("aws:EpochTime", strconv.FormatInt(now.Unix(), 10))
+	out.Set("aws:RequestedRegion", c.Region)
+	out.Set("ec2:Region", c.Region)
+	out.Set("aws:ResourceAccount", c.Account)
+	out.Set("aws:PrincipalIsAWSService", "false")
+	out.Set("aws:ViaAWSService", "false")
+	switch {
+	case c.Identity.VPC != "":
+		out.Set("aws:SourceVpc", c.Identity.VPC)
+		out.Set("aws:VpcSourceIp", c.Identity.From)
+	case c.Identity.From != "":
+		out.Set("aws:SourceIp", c.Identity.From)
+	}
+	if c.Identity.Agent != "" {
+		out.Set("aws:UserAgent", c.Identity.Agent)
+	}
+	out.Set("aws:SecureTransport", strconv.FormatBool(c.Identity.Secure))
+	return out
+}

@@ -1,0 +1,162 @@
+package iam
+
+import (
+	"context"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func registerAccessKeys(r *registry) {
+	wire.HandlePrepared(r, writes("CreateAccessKey", "user"), func(context.Context, *iam.CreateAccessKeyRequest) (any, error) {
+		id, secret := auth.NewKey()
+		return &model.AccessKey{ID: id, Secret: secret}, nil
+	}, createAccessKey)
+	wire.Handle(r, reads("ListAccessKeys", "user"), listAccessKeys)
+	wire.Handle(r, reads("GetAccessKeyLastUsed", "user"), getKeyLastUsed)
+	wire.Handle(r, writes("UpdateAccessKey", "user"), updateAccessKey)
+	wire.Handle(r, writes("DeleteAccessKey", "user"), deleteAccessKey)
+}
+
+// root is the name under which an account's own keys are kept.
+const root = "root"
+
+// holder returns whose keys a request is about: the caller's, if it names nobody.
+func holder(c *action.Call, name *string) (string, error) {
+	if name != nil {
+		i, err := users.get(c, *name)
+		if err != nil {
+			return "", err
+		}
+		return i.Name, nil
+	}
+	i, err := self(c)
+	if err != nil || i == nil {
+		return root, err
+	}
+	return i.Name, nil
+}
+
+// keysOf returns the access keys of a user of the account, in the order of their ids.
+func keysOf(c *action.Call, user string) (out []*model.AccessKey) {
+	for k := range store.AccessKeys.By(c.Tx, "account", c.Account) {
+		if k.User == user && !k.Over(c.Now()) {
+			out = append(out, k)
+		}
+	}
+	return out
+}
+
+func statusOf(k *model.AccessKey) *string {
+	if k.Inactive {
+		return new("Inactive")
+	}
+	return new("Active")
+}
+
+// keyUser is a key's user as answers have it: the account's own have none.
+func keyUser(k *model.AccessKey) *string {
+	if k.User == root {
+		return nil
+	}
+	return &k.User
+}
+
+func createAccessKey(c *action.Call, in *iam.CreateAccessKeyRequest) (*iam.CreateAccessKeyResponse, error) {
+	user, err := holder(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	if err := limit("AccessKeysPerUser", len(keysOf(c, user)), maxKeys); err != nil {
+		return nil, err
+	}
+	k := *c.Prepared.(*model.AccessKey)
+	k.Account, k.User, k.Created = c.Account, user, c.Now()
+	if err := store.AccessKeys.Put(c.Tx, &k); err != nil {
+		return nil, err
+	}
+	if user != root { // there can be refusals from now on, and they have a sealed part
+		if err := auth.EnsureSeal(c.Tx); err != nil {
+			return nil, err
+		}
+	}
+	return &iam.CreateAccessKeyResponse{AccessKey: &iam.AccessKey{UserName: keyUser(&k), AccessKeyId: &k.ID, Status: statusOf(&k), SecretAccessKey: &k.Secret, CreateDate: &k.Created}}, nil
+}
+
+func listAccessKeys(c *action.Call, in *iam.ListAccessKeysRequest) (*iam.ListAccessKeysResponse, error) {
+	user, err := holder(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	rows, truncated, next, err := page(c, "keys"+user, in.Marker, in.MaxItems, keysOf(c, user), func(k *model.AccessKey) string { return k.ID })
+	if err != nil {
+		return nil, err
+	}
+	return &iam.ListAccessKeysResponse{IsTruncated: truncated, Marker: next, AccessKeyMetadata: mapped(rows, func(k *model.AccessKey) *iam.AccessKeyMetadata {
+		return &iam.AccessKeyMetadata{UserName: keyUser(k), AccessKeyId: &k.ID, Status: statusOf(k), CreateDate: &k.Created}
+	})}, nil
+}
+
+// findKey returns a key that a request names, and whether its holder would have none left that
+// is active without it.
+func findKey(c *action.Call, name *string, id string) (k *model.AccessKey, last bool, err error) {
+	user, err := holder(c, name)
+	if err != nil {
+		return nil, false, err
+	}
+	all := keysOf(c, user)
+	at := slices.IndexFunc(all, func(k *model.AccessKey) bool { return k.ID == id })
+	if at < 0 {
+		return nil, false, noSuchEntity("The Access Key with id %s cannot be found.", id)
+	}
+	others := slices.ContainsFunc(all, func(k *model.AccessKey) bool { return k.ID != id && !k.Inactive })
+	return all[at], !others && !all[at].Inactive, nil
+}
+
+// keepsOut refuses to take an account's last own key: nobody could undo it.
+func keepsOut(k *model.AccessKey, last bool) error {
+	if last && k.User == root {
+		return conflict("This is the last active key of the account itself. Create another one first, with create-access-key.")
+	}
+	return nil
+}
+
+func updateAccessKey(c *action.Call, in *iam.UpdateAccessKeyRequest) (*iam.UpdateAccessKeyResult, error) {
+	if !c.Knows(2) { // older servers take inactive keys for active ones
+		return nil, store.ErrUpgrading
+	}
+	old, last, err := findKey(c, in.UserName, *in.AccessKeyId)
+	if err != nil {
+		return nil, err
+	}
+	k := *old
+	k.Inactive = *in.Status == "Inactive"
+	if err := keepsOut(old, last && k.Inactive); err != nil {
+		return nil, err
+	}
+	return done[iam.UpdateAccessKeyResult](store.AccessKeys.Put(c.Tx, &k))
+}
+
+func deleteAccessKey(c *action.Call, in *iam.DeleteAccessKeyRequest) (*iam.DeleteAccessKeyResult, error) {
+	if !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	k, last, err := findKey(c, in.UserName, *in.AccessKeyId)
+	if err != nil {
+		return nil, err
+	}
+	if err := keepsOut(k, last); err != nil {
+		return nil, err
+	}
+	if k.User == root {
+		ended := *k
+		ended.Inactive, ended.Ended = true, true
+		return done[iam.DeleteAccessKeyResult](store.AccessKeys.Put(c.Tx, &ended))
+	}
+	return done[iam.DeleteAccessKeyResult](store.AccessKeys.Delete(c.Tx, k.ID))
+}

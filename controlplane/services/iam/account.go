@@ -1,0 +1,163 @@
+package iam
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func registerAccount(r *registry) {
+	wire.Handle(r, reads("GetAccountSummary", "account"), getAccountSummary)
+	wire.Handle(r, reads("GetAccountAuthorizationDetails", "account"), getAuthorizationDetails)
+	wire.Handle(r, writes("CreateAccountAlias", "account"), createAlias)
+	wire.Handle(r, writes("DeleteAccountAlias", "account"), deleteAlias)
+	wire.Handle(r, reads("ListAccountAliases", "account"), func(c *action.Call, in *iam.ListAccountAliasesRequest) (*iam.ListAccountAliasesResponse, error) {
+		var all []string
+		if a := store.Accounts.Get(c.Tx, c.Account); a != nil && a.Alias != "" {
+			all = append(all, a.Alias)
+		}
+		rows, truncated, next, err := page(c, "ListAccountAliases", in.Marker, in.MaxItems, all, same)
+		return &iam.ListAccountAliasesResponse{AccountAliases: rows, IsTruncated: truncated, Marker: next}, err
+	})
+}
+
+func getAccountSummary(c *action.Call, _ *iam.GetAccountSummaryRequest) (*iam.GetAccountSummaryResponse, error) {
+	count := func(k kind) int64 {
+		return int64(store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, "")))
+	}
+	versions := int64(0)
+	for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
+		versions += int64(len(p.Versions))
+	}
+	present := func(there bool) int64 {
+		if there {
+			return 1
+		}
+		return 0
+	}
+	devices, used := int64(0), int64(0)
+	for d := range store.MFADevices.Prefix(c.Tx, "id", serial(c.Account, "/", "")) {
+		devices += present(true)
+		used += present(d.Holder != "")
+	}
+	return &iam.GetAccountSummaryResponse{SummaryMap: map[string]int64{
+		"Users": count(users), "UsersQuota": maxUsers, "Groups": count(groups), "GroupsQuota": maxGroups, "Roles": count(roles), "RolesQuota": maxRoles,
+		"Policies": int64(store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", ""))), "PoliciesQuota": maxPolicies,
+		"InstanceProfiles": int64(store.InstanceProfiles.Count(c.Tx, "name", store.IAMName(c.Account, "instance-profile", ""))), "InstanceProfilesQuota": maxProfiles,
+		"PolicyVersionsInUse": versions, "PolicyVersionsInUseQuota": maxPolicies * maxVersions, "VersionsPerPolicyQuota": maxVersions,
+		"PolicySizeQuota": maxManagedSize, "UserPolicySizeQuota": maxUserSize, "GroupPolicySizeQuota": maxGroupSize, "RolePolicySizeQuota": maxRoleSize, "AssumeRolePolicySizeQuota": maxTrustSize,
+		"AttachedPoliciesPerUserQuota": maxAttached, "AttachedPoliciesPerGroupQuota": maxAttached, "AttachedPoliciesPerRoleQuota": maxAttached,
+		"GroupsPerUserQuota": maxGroupsOfUser, "AccessKeysPerUserQuota": maxKeys, "AccountAccessKeysPresent": present(len(keysOf(c, root)) > 0),
+		"AccountPasswordPresent": present(loginOf(c.Tx, c.Account, root) != nil), "AccountMFAEnabled": present(len(devicesOf(c.Tx, c.Account, root)) > 0), "MFADevices": devices, "MFADevicesInUse": used,
+		"Providers": int64(number(c, store.OIDCProviders, issuerARN(c.Account, ""))),
+	}}, nil
+}
+
+var aliasForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9]|-[a-z0-9])*$`)
+
+func createAlias(c *action.Call, in *iam.CreateAccountAliasRequest) (*iam.CreateAccountAliasResult, error) {
+	if !c.Knows(2) {
+		return nil, store.ErrUpgrading
+	}
+	if !aliasForm.MatchString(*in.AccountAlias) {
+		return nil, invalid("An account's alias has lower-case letters, digits, and single dashes between them.")
+	}
+	old := store.Accounts.Get(c.Tx, c.Account)
+	if old == nil {
+		return nil, noSuchEntity("The account %s cannot be found.", c.Account)
+	}
+	a := *old
+	a.Alias = *in.AccountAlias
+	err := store.Accounts.Put(c.Tx, &a)
+	if errors.Is(err, store.ErrExists) {
+		return nil, exists("The account alias %s already exists.", a.Alias)
+	}
+	return done[iam.CreateAccountAliasResult](err)
+}
+
+func deleteAlias(c *action.Call, in *iam.DeleteAccountAliasRequest) (*iam.DeleteAccountAliasResult, error) {
+	old := store.Accounts.Get(c.Tx, c.Account)
+	if old == nil || old.Alias != *in.AccountAlias {
+		return nil, noSuchEntity("The account alias %s cannot be found.", *in.AccountAlias)
+	}
+	a := *old
+	a.Alias = ""
+	return done[iam.DeleteAccountAliasResult](store.Accounts.Put(c.Tx, &a))
+}
+
+func policyDetails(i *model.Identity) []*iam.PolicyDetail {
+	return mapped(i.Inline, func(p model.InlinePolicy) *iam.PolicyDetail {
+		return &iam.PolicyDetail{PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}
+	})
+}
+
+// getAuthorizationDetails shows all that policies depend on, an identity or policy after the other.
+func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDetailsRequest) (*iam.GetAccountAuthorizationDetailsResponse, error) {
+	type entry struct {
+		key      string
+		identity *model.Identity
+		policy   *model.ManagedPolicy
+	}
+	wanted := func(kind string) bool { return len(in.Filter) == 0 || slices.Contains(in.Filter, kind) }
+	var all []entry
+	for i, k := range []kind{users, groups, roles} {
+		if wanted([]string{iam.EntityTypeUser, iam.EntityTypeGroup, iam.EntityTypeRole}[i]) {
+			for _, one := range k.list(c, nil) {
+				all = append(all, entry{string(rune('0'+i)) + nameOf(one), one, nil})
+			}
+		}
+	}
+	if wanted(iam.EntityTypeLocalManagedPolicy) {
+		for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
+			all = append(all, entry{"3" + folded(p.Name), nil, p})
+		}
+	}
+	if wanted(iam.EntityTypeAWSManagedPolicy) {
+		for _, p := range readyPolicies {
+			if attached, boundaries := attachments(c, p.ARN()); attached+boundaries > 0 {
+				all = append(all, entry{"4" + folded(p.Name), nil, p})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b entry) int { return strings.Compare(a.key, b.key) })
+	rows, truncated, next, err := page(c, "GetAccountAuthorizationDetails", in.Marker, in.MaxItems, all, func(e entry) string { return e.key })
+	if err != nil {
+		return nil, err
+	}
+	out := &iam.GetAccountAuthorizationDetailsResponse{UserDetailList: []*iam.UserDetail{}, GroupDetailList: []*iam.GroupDetail{}, RoleDetailList: []*iam.RoleDetail{}, Policies: []*iam.ManagedPolicyDetail{}, IsTruncated: truncated, Marker: next}
+	for _, e := range rows {
+		i := e.identity
+		switch {
+		case i == nil:
+			out.Policies = append(out.Policies, policyDetail(c, e.policy))
+		case i.Kind == model.IAMUser:
+			out.UserDetailList = append(out.UserDetailList, &iam.UserDetail{UserName: &i.Name, UserId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
+				UserPolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), GroupList: mapped(groupsOf(c.Tx, i), func(g *model.Identity) string { return g.Name })})
+		case i.Kind == model.IAMGroup:
+			out.GroupDetailList = append(out.GroupDetailList, &iam.GroupDetail{GroupName: &i.Name, GroupId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created,
+				GroupPolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy)})
+		default:
+			d := &iam.RoleDetail{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags), AssumeRolePolicyDocument: encoded(i.Role.Trust),
+				RolePolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), InstanceProfileList: []*iam.InstanceProfile{}}
+			for p := range store.InstanceProfiles.By(c.Tx, "role", i.ID) {
+				d.InstanceProfileList = append(d.InstanceProfileList, profileOf(c, p))
+			}
+			out.RoleDetailList = append(out.RoleDetailList, d)
+		}
+	}
+	return out, nil
+}
+
+func policyDetail(c *action.Call, p *model.ManagedPolicy) *iam.ManagedPolicyDetail {
+	o := policyOf(c, p)
+	return &iam.ManagedPolicyDetail{PolicyName: o.PolicyName, PolicyId: o.PolicyId, Arn: o.Arn, Path: o.Path, DefaultVersionId: o.DefaultVersionId, AttachmentCount: o.AttachmentCount,
+		PermissionsBoundaryUsageCount: o.PermissionsBoundaryUsageCount, IsAttachable: o.IsAttachable, Description: o.Description, CreateDate: o.CreateDate, UpdateDate: o.UpdateDate,
+		PolicyVersionList: mapped(p.Versions, func(v model.PolicyVersion) *iam.PolicyVersion { return versionOf(p, &v, true) })}
+}

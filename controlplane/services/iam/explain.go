@@ -1,0 +1,147 @@
+package iam
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Explanation says what was decided of somebody's call, and by what.
+type Explanation struct {
+	Who        string              `json:"who"` // an ARN
+	Action     string              `json:"action"`
+	Resource   string              `json:"resource"`
+	Decision   string              `json:"decision"` // allowed, implicitDeny or explicitDeny
+	Because    string              `json:"because"`
+	Statements []ExplainedPart     `json:"statements"` // that decided
+	Conditions map[string][]string `json:"conditions"` // what policies could look at
+}
+
+// ExplainedPart is a statement that had a part in a decision.
+type ExplainedPart struct {
+	Policy    string `json:"policy"`
+	Sort      string `json:"sort"`      // such as identity-based policy
+	Statement int    `json:"statement"` // the first is 1
+	Sid       string `json:"sid,omitempty"`
+	Line      int    `json:"line"` // of the policy's document, where it begins
+	Effect    string `json:"effect"`
+}
+
+// Explain decides a call that nobody makes, by the code that decides real ones. The call has the state and the
+// region; who is an ARN, an access key's id or a name; resource finds what the call is about, once the caller's
+// account is known, and names the action in it.
+func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call) (wire.Resource, error)) (*Explanation, error) {
+	id, err := callerNamed(c.Tx, who)
+	if err != nil {
+		return nil, err
+	}
+	c.Identity, c.Account = *id, id.Account
+	about, err := resource(c)
+	if err != nil {
+		return nil, err
+	}
+	out := &Explanation{Who: id.ARN(), Action: about.Action, Resource: about.ARN, Statements: []ExplainedPart{}}
+	if err := stands(c); err != nil {
+		out.Decision, out.Because = policy.ExplicitDeny.String(), "the access key has ended or is inactive"
+		return out, nil
+	}
+	caller, err := callerOf(c)
+	if err != nil {
+		return nil, err
+	}
+	v := verdict{about: about, context: caller.context(c)}
+	switch {
+	case about.Action == "sts:AssumeRole":
+		_, v, err = assumable(c, caller, about.ARN, about.Keys, about.Action)
+	case unasked[about.Action]:
+		out.Because = "everybody may"
+	case !c.Identity.IsRoot():
+		v, err = a.decide(c, caller, wire.Access{Action: about.Action, Resources: func() []wire.Resource { return []wire.Resource{about} }})
+		if v.Effect == policy.ImplicitDeny && ownPassword(c, caller, about.Action) {
+			v.Decision, out.Because = policy.Decision{}, "the account's password policy lets users change their own"
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	out.Decision, out.Conditions = v.Effect.String(), v.context
+	if out.Because == "" {
+		out.Because = v.Decision.String()
+	}
+	for _, m := range v.By {
+		out.Statements = append(out.Statements, ExplainedPart{Policy: m.Policy, Sort: string(m.Sort), Statement: m.Statement.Index + 1, Sid: m.Statement.Sid, Line: m.Statement.Start.Line, Effect: effectOf(v.Effect)})
+	}
+	return out, nil
+}
+
+func effectOf(e policy.Effect) string {
+	if e == policy.Allowed {
+		return "Allow"
+	}
+	return "Deny"
+}
+
+// callerNamed finds somebody by an ARN, an access key's id, or a name that one user or role alone has.
+func callerNamed(r store.Reader, name string) (*action.Identity, error) {
+	if k := store.AccessKeys.Get(r, name); k != nil {
+		return &action.Identity{Account: k.Account, User: k.User, AccessKey: k.ID}, nil
+	}
+	var found []*model.Identity
+	if p, err := principalNamed(name); err == nil {
+		switch p.Kind {
+		case policy.Root:
+			if store.Accounts.Get(r, p.Account) != nil {
+				return &action.Identity{Account: p.Account, User: root}, nil
+			}
+		case policy.Session:
+			if i := store.Identities.First(r, "name", store.IAMName(p.Account, model.IAMRole, p.Name)); i != nil {
+				return roleIdentity(i, p.Session), nil
+			}
+		default:
+			if i := store.Identities.First(r, "name", store.IAMName(p.Account, model.IAMUser, p.Name)); i != nil {
+				found = append(found, i)
+			}
+		}
+	} else {
+		for i := range store.Identities.List(r) {
+			if i.Kind != model.IAMGroup && folded(i.Name) == folded(name) {
+				found = append(found, i)
+			}
+		}
+	}
+	switch {
+	case len(found) == 0:
+		return nil, noSuchEntity("Nobody is called %s: the ARN of a user, a role or an account's root is wanted, the id of an access key, or a user's name.", strconv.Quote(name))
+	case len(found) > 1:
+		arns := mapped(found, (*model.Identity).ARN)
+		slices.Sort(arns)
+		return nil, apierr.New("InvalidParameterValue", "%d are called %q: choose by ARN: %s", len(found), name, strings.Join(arns, ", "))
+	case found[0].Kind == model.IAMRole:
+		return roleIdentity(found[0], ""), nil
+	}
+	return &action.Identity{Account: found[0].Account, User: found[0].Name}, nil
+}
+
+// roleIdentity is a session of a role, which need not be there.
+func roleIdentity(i *model.Identity, session string) *action.Identity {
+	if session == "" {
+		session = "explained"
+	}
+	return &action.Identity{Account: i.Account, Session: &action.Session{Role: i.ID, RoleName: i.Name, Name: session}}
+}
+
+// ResourceNamed returns something of IAM as policies see it.
+func ResourceNamed(c *action.Call, arn string) wire.Resource {
+	out := wire.Resource{ARN: arn, Keys: map[string][]string{}}
+	for k, v := range tagsAt(c, arn) {
+		out.Keys["aws:ResourceTag/"+k], out.Keys["iam:ResourceTag/"+k] = []string{v}, []string{v}
+	}
+	return out
+}

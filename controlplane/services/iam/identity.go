@@ -1,0 +1,183 @@
+package iam
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// kind is what differs between users, groups and roles.
+type kind struct {
+	name     string // as in the row and in ARNs
+	prefix   string // of unique ids
+	says     string // in messages
+	quota    string
+	most     int // of them in an account
+	mostText int // characters of all inline policies of one
+}
+
+var (
+	users  = kind{model.IAMUser, "AIDA", "user", "UsersPerAccount", maxUsers, maxUserSize}
+	groups = kind{model.IAMGroup, "AGPA", "group", "GroupsPerAccount", maxGroups, maxGroupSize}
+	roles  = kind{model.IAMRole, "AROA", "role", "RolesPerAccount", maxRoles, maxRoleSize}
+)
+
+// get returns an identity by its name, which must be there.
+func (k kind) get(c *action.Call, name string) (*model.Identity, error) {
+	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, k.name, name))
+	if i == nil {
+		return nil, noSuchEntity("The %s with name %s cannot be found.", k.says, name)
+	}
+	return i, nil
+}
+
+// change puts a changed copy of an identity.
+func (k kind) change(c *action.Call, name string, fn func(*model.Identity) error) error {
+	old, err := k.get(c, name)
+	if err != nil {
+		return err
+	}
+	i := *old
+	if err := fn(&i); err != nil {
+		return err
+	}
+	if err := checkLinked(old, &i); err != nil {
+		return err
+	}
+	return store.Identities.Put(c.Tx, &i)
+}
+
+// list returns the identities below a path in the order of their names.
+func (k kind) list(c *action.Call, path *string) (out []*model.Identity) {
+	for i := range store.Identities.Prefix(c.Tx, "name", store.IAMName(c.Account, k.name, "")) {
+		if strings.HasPrefix(i.Path, val(path)) {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+func nameOf(i *model.Identity) string { return folded(i.Name) }
+
+// create puts a new identity. more adds what its kind has besides.
+func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []*iam.Tag, more func(*model.Identity) error) (*model.Identity, error) {
+	if err := checkName(k.says+"Name", val(name)); err != nil {
+		return nil, err
+	}
+	if k == users && folded(*name) == "root" {
+		return nil, invalid("The name root is taken by the account itself; use another one.")
+	}
+	at, err := checkPath(path)
+	if err != nil {
+		return nil, err
+	}
+	if err := limit(k.quota, store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, "")), k.most); err != nil {
+		return nil, err
+	}
+	i := &model.Identity{ID: newID(k.prefix), Account: c.Account, Kind: k.name, Name: *name, Path: at, Created: c.Now()}
+	if i.Tags, err = withTags(nil, tags); err != nil {
+		return nil, err
+	}
+	if boundary != nil {
+		if _, err := findPolicy(c, *boundary); err != nil {
+			return nil, err
+		}
+		i.Boundary = *boundary
+	}
+	if more != nil {
+		if err := more(i); err != nil {
+			return nil, err
+		}
+	}
+	return i, k.put(c, i)
+}
+
+// put writes an identity whose name may be new.
+func (k kind) put(c *action.Call, i *model.Identity) error {
+	err := store.Identities.Put(c.Tx, i)
+	if errors.Is(err, store.ErrExists) {
+		return exists("%s with name %s already exists.", strings.ToUpper(k.says[:1])+k.says[1:], i.Name)
+	}
+	return err
+}
+
+// rename gives an identity another name or path.
+func (k kind) rename(c *action.Call, name string, newName, newPath *string) error {
+	old, err := k.get(c, name)
+	if err != nil {
+		return err
+	}
+	i := *old
+	if newName != nil {
+		if err := checkName("newName", *newName); err != nil {
+			return err
+		}
+		if k == users && folded(*newName) == "root" {
+			return invalid("The name root is taken by the account itself; use another one.")
+		}
+		i.Name = *newName
+	}
+	if newPath != nil {
+		if i.Path, err = checkPath(newPath); err != nil {
+			return err
+		}
+	}
+	return k.put(c, &i)
+}
+
+// remove deletes an identity that nothing hangs on any more.
+func (k kind) remove(c *action.Call, name string, inUse func(*model.Identity) error) error {
+	i, err := k.get(c, name)
+	if err != nil {
+		return err
+	}
+	switch {
+	case len(i.Attached) > 0:
+		return conflict("Cannot delete entity, must detach all policies first.")
+	case len(i.Inline) > 0:
+		return conflict("Cannot delete entity, must delete policies first.")
+	}
+	if err := inUse(i); err != nil {
+		return err
+	}
+	return store.Identities.Delete(c.Tx, i.ID)
+}
+
+// added and without return a sorted list with or without a text. The old one stays as it is.
+func added(list []string, s string) []string {
+	at, found := slices.BinarySearch(list, s)
+	if found {
+		return list
+	}
+	return slices.Insert(slices.Clone(list), at, s)
+}
+
+func without(list []string, s string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(x string) bool { return x == s })
+}
+
+func boundaryOf(i *model.Identity) *iam.AttachedPermissionsBoundary {
+	if i.Boundary == "" {
+		return nil
+	}
+	return &iam.AttachedPermissionsBoundary{PermissionsBoundaryType: new("Policy"), PermissionsBoundaryArn: &i.Boundary}
+}
+
+// self returns the user who calls, for actions that are about oneself if they name nobody; nil
+// is the account's root.
+func self(c *action.Call) (*model.Identity, error) {
+	if c.Identity.IsRoot() {
+		return nil, nil
+	}
+	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, model.IAMUser, c.Identity.User))
+	if i == nil {
+		return nil, apierr.New("ValidationError", "Must specify userName when calling with non-User credentials")
+	}
+	return i, nil
+}

@@ -1,0 +1,177 @@
+package iam
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const maxIssuers, maxClients, maxThumbprints = 100, 100, 5
+
+// issuer is a request's provider, which must be there.
+func issuer(c *action.Call, arn string) (*model.OIDCProvider, error) {
+	p := store.OIDCProviders.Get(c.Tx, arn)
+	if p == nil || p.Account != c.Account {
+		return nil, noSuchEntity("OpenIDConnect Provider not found for arn %s", arn)
+	}
+	return p, nil
+}
+
+// changeIssuer puts a changed copy of a provider.
+func changeIssuer(c *action.Call, arn string, fn func(*model.OIDCProvider) error) error {
+	old, err := issuer(c, arn)
+	if err != nil {
+		return err
+	}
+	p := *old
+	if err := fn(&p); err != nil {
+		return err
+	}
+	return store.OIDCProviders.Put(c.Tx, &p)
+}
+
+func registerIssuers(r *registry) {
+	const sort = "oidc-provider"
+	wire.Handle(r, writes("CreateOpenIDConnectProvider", sort), createIssuer)
+	wire.Handle(r, reads("GetOpenIDConnectProvider", sort), func(c *action.Call, in *iam.GetOpenIDConnectProviderRequest) (*iam.GetOpenIDConnectProviderResponse, error) {
+		p, err := issuer(c, *in.OpenIDConnectProviderArn)
+		if err != nil {
+			return nil, err
+		}
+		return &iam.GetOpenIDConnectProviderResponse{Url: &p.URL, ClientIDList: listed(p.Clients), ThumbprintList: listed(p.Thumbprints), CreateDate: &p.Created, Tags: tagsOf(p.Tags)}, nil
+	})
+	wire.Handle(r, reads("ListOpenIDConnectProviders", sort), func(c *action.Call, _ *iam.ListOpenIDConnectProvidersRequest) (*iam.ListOpenIDConnectProvidersResponse, error) {
+		out := &iam.ListOpenIDConnectProvidersResponse{OpenIDConnectProviderList: []*iam.OpenIDConnectProviderListEntry{}}
+		for p := range store.OIDCProviders.Prefix(c.Tx, "id", issuerARN(c.Account, "")) {
+			out.OpenIDConnectProviderList = append(out.OpenIDConnectProviderList, &iam.OpenIDConnectProviderListEntry{Arn: &p.ID})
+		}
+		return out, nil
+	})
+	wire.Handle(r, writes("DeleteOpenIDConnectProvider", sort), func(c *action.Call, in *iam.DeleteOpenIDConnectProviderRequest) (*iam.DeleteOpenIDConnectProviderResult, error) {
+		p, err := issuer(c, *in.OpenIDConnectProviderArn)
+		if err != nil {
+			return nil, err
+		}
+		return done[iam.DeleteOpenIDConnectProviderResult](store.OIDCProviders.Delete(c.Tx, p.ID))
+	})
+	wire.Handle(r, writes("UpdateOpenIDConnectProviderThumbprint", sort), func(c *action.Call, in *iam.UpdateOpenIDConnectProviderThumbprintRequest) (*iam.UpdateOpenIDConnectProviderThumbprintResult, error) {
+		return done[iam.UpdateOpenIDConnectProviderThumbprintResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+			p.Thumbprints, err = thumbprints(in.ThumbprintList)
+			return err
+		}))
+	})
+	wire.Handle(r, writes("AddClientIDToOpenIDConnectProvider", sort), func(c *action.Call, in *iam.AddClientIDToOpenIDConnectProviderRequest) (*iam.AddClientIDToOpenIDConnectProviderResult, error) {
+		return done[iam.AddClientIDToOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+			p.Clients, err = clients(append(slices.Clone(p.Clients), *in.ClientID))
+			return err
+		}))
+	})
+	wire.Handle(r, writes("RemoveClientIDFromOpenIDConnectProvider", sort), func(c *action.Call, in *iam.RemoveClientIDFromOpenIDConnectProviderRequest) (*iam.RemoveClientIDFromOpenIDConnectProviderResult, error) {
+		return done[iam.RemoveClientIDFromOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) error {
+			p.Clients = without(p.Clients, *in.ClientID)
+			return nil
+		}))
+	})
+	wire.Handle(r, writes("TagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.TagOpenIDConnectProviderRequest) (*iam.TagOpenIDConnectProviderResult, error) {
+		return done[iam.TagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+			p.Tags, err = retagged(p.Tags, in.Tags, nil)
+			return err
+		}))
+	})
+	wire.Handle(r, writes("UntagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.UntagOpenIDConnectProviderRequest) (*iam.UntagOpenIDConnectProviderResult, error) {
+		return done[iam.UntagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+			p.Tags, err = retagged(p.Tags, nil, in.TagKeys)
+			return err
+		}))
+	})
+	wire.Handle(r, reads("ListOpenIDConnectProviderTags", sort), func(c *action.Call, in *iam.ListOpenIDConnectProviderTagsRequest) (*iam.ListOpenIDConnectProviderTagsResponse, error) {
+		p, err := issuer(c, *in.OpenIDConnectProviderArn)
+		if err != nil {
+			return nil, err
+		}
+		rows, truncated, next, err := tagPage(c, p.ID, p.Tags, in.Marker, in.MaxItems)
+		return &iam.ListOpenIDConnectProviderTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
+	})
+}
+
+// listed is a list that is never nil.
+func listed(s []string) []string { return mapped(s, same) }
+
+// issuerARN names an account's provider of an issuer, whose URL is without https://.
+func issuerARN(account, issuer string) string {
+	return "arn:aws:iam::" + account + ":oidc-provider/" + issuer
+}
+
+// IssuerOf returns what an account has of the issuer of a token, by the URL that the token names; nil if it does
+// not trust it.
+func IssuerOf(r store.Reader, account, issuer string) *model.OIDCProvider {
+	name, secure := strings.CutPrefix(issuer, "https://")
+	if !secure {
+		return nil
+	}
+	return store.OIDCProviders.Get(r, issuerARN(account, strings.TrimSuffix(name, "/")))
+}
+
+func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*iam.CreateOpenIDConnectProviderResponse, error) {
+	u, err := url.Parse(*in.Url)
+	if err != nil || u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" || strings.ContainsAny(*in.Url, "*? ") {
+		return nil, invalid("Invalid Open ID Connect Provider URL")
+	}
+	name := strings.TrimSuffix(strings.TrimPrefix(*in.Url, "https://"), "/")
+	p := &model.OIDCProvider{ID: issuerARN(c.Account, name), Account: c.Account, URL: name, Created: c.Now()}
+	if store.OIDCProviders.Get(c.Tx, p.ID) != nil {
+		return nil, exists("Provider with url %s already exists.", *in.Url)
+	}
+	if err := limit("OpenIdConnectProvidersPerAccount", number(c, store.OIDCProviders, issuerARN(c.Account, "")), maxIssuers); err != nil {
+		return nil, err
+	}
+	if p.Clients, err = clients(in.ClientIDList); err != nil {
+		return nil, err
+	}
+	if p.Thumbprints, err = thumbprints(in.ThumbprintList); err != nil {
+		return nil, err
+	}
+	if p.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	return &iam.CreateOpenIDConnectProviderResponse{OpenIDConnectProviderArn: &p.ID, Tags: tagsOf(p.Tags)}, store.OIDCProviders.Put(c.Tx, p)
+}
+
+// clients returns audiences, each once.
+func clients(all []string) (out []string, err error) {
+	for _, id := range all {
+		if id == "" || len(id) > 255 {
+			return nil, invalid("A client ID has 1 to 255 characters.")
+		}
+		if !slices.Contains(out, id) {
+			out = append(out, id)
+		}
+	}
+	if len(out) > maxClients {
+		return nil, limit("ClientIdsPerOpenIdConnectProvider", len(out), maxClients)
+	}
+	return out, nil
+}
+
+var thumbprintForm = regexp.MustCompile(`^[0-9a-fA-F]{40}$`)
+
+func thumbprints(all []string) (out []string, err error) {
+	for _, t := range all {
+		if !thumbprintForm.MatchString(t) {
+			return nil, apierr.New("InvalidInput", "A thumbprint is the SHA-1 of a certificate: 40 hexadecimal digits.")
+		}
+		out = append(out, strings.ToLower(t))
+	}
+	if len(out) > maxThumbprints {
+		return nil, invalid("A provider has up to %d thumbprints.", maxThumbprints)
+	}
+	return out, nil
+}

@@ -1,0 +1,290 @@
+package iam
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func registerLogins(r *registry) {
+	wire.HandlePrepared(r, writes("CreateLoginProfile", "user"), func(ctx context.Context, in *iam.CreateLoginProfileRequest) (any, error) {
+		if in.Password == nil {
+			return nil, invalid("A login profile needs a Password.")
+		}
+		if _, name, err := findLogin(action.Of(ctx), in.UserName); err == nil {
+			return nil, exists("Login Profile for user %s already exists.", name)
+		}
+		return prepareLogin(ctx, in.UserName, *in.Password)
+	}, createLogin)
+	wire.Handle(r, reads("GetLoginProfile", "user"), getLogin)
+	wire.HandlePrepared(r, writes("UpdateLoginProfile", "user"), func(ctx context.Context, in *iam.UpdateLoginProfileRequest) (any, error) {
+		if in.Password == nil {
+			return new(freshPassword), nil
+		}
+		return prepareLogin(ctx, in.UserName, *in.Password)
+	}, updateLogin)
+	wire.Handle(r, writes("DeleteLoginProfile", "user"), deleteLogin)
+	wire.HandlePrepared(r, writes("ChangePassword", "user"), prepareChange, changePassword)
+	wire.Handle(r, reads("GetAccountPasswordPolicy", "account"), getPasswordPolicy)
+	wire.Handle(r, writes("UpdateAccountPasswordPolicy", "account"), updatePasswordPolicy)
+	wire.Handle(r, writes("DeleteAccountPasswordPolicy", "account"), deletePasswordPolicy)
+}
+
+// freshPassword is a new password that was checked and hashed before the transaction.
+type freshPassword struct {
+	hash string
+	over string // the hash whose place it takes
+}
+
+// holderID returns by what a user's password and devices are kept, and the user's name: the caller's if none
+// is given.
+func holderID(c *action.Call, name *string) (id, called string, err error) {
+	if val(name) == root && c.Identity.IsRoot() {
+		return root, root, nil
+	}
+	var i *model.Identity
+	if name != nil {
+		i, err = users.get(c, *name)
+	} else {
+		i, err = self(c)
+	}
+	if err != nil {
+		return "", "", err
+	}
+	if i == nil {
+		return root, root, nil
+	}
+	return i.ID, i.Name, nil
+}
+
+func loginOf(r store.Reader, account, holder string) *model.Login {
+	return store.Logins.Get(r, store.Key(account, holder))
+}
+
+func passwordPolicy(r store.Reader, account string) *model.PasswordPolicy {
+	if a := store.Accounts.Get(r, account); a != nil && a.Passwords.Length > 0 {
+		return &a.Passwords
+	}
+	return nil
+}
+
+// prepareLogin makes a hash of a password that somebody sets for a user.
+func prepareLogin(ctx context.Context, name *string, password string) (*freshPassword, error) {
+	c := action.Of(ctx)
+	id, _, err := holderID(c, name)
+	if err != nil {
+		return nil, err
+	}
+	return newPassword(ctx, passwordPolicy(c.Tx, c.Account), loginOf(c.Tx, c.Account, id), password)
+}
+
+// newPassword hashes a password, unless the account's policy refuses it in the place of an old one.
+func newPassword(ctx context.Context, p *model.PasswordPolicy, old *model.Login, password string) (*freshPassword, error) {
+	if err := checkPassword(p, password); err != nil {
+		return nil, err
+	}
+	out := new(freshPassword)
+	if old != nil {
+		out.over = old.Hash
+		if p != nil && p.Remember > 0 {
+			before := strings.Fields(old.Hash + "\n" + old.Old)
+			for _, hash := range before[:min(len(before), p.Remember)] {
+				if same, err := hasHash(ctx, hash, password); err != nil || same {
+					return nil, firstError(err, violation("Password can not be one of the last %d passwords", p.Remember))
+				}
+			}
+		}
+	}
+	var err error
+	out.hash, err = hashPassword(ctx, password)
+	return out, err
+}
+
+func firstError(errs ...error) error {
+	for _, err := range errs {
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// maxRemembered is how many earlier passwords a policy can have looked at.
+const maxRemembered = 24
+
+// setPassword returns a login with a new password.
+func setPassword(l *model.Login, p *freshPassword, now time.Time) (*model.Login, error) {
+	if l.Hash != p.over {
+		return nil, apierr.WithStatus(http.StatusConflict, "EntityTemporarilyUnmodifiable", "The password was changed by somebody else at this moment. Try again.")
+	}
+	out := *l
+	if l.Hash != "" {
+		before := strings.Fields(l.Hash + "\n" + l.Old)
+		out.Old = strings.Join(before[:min(len(before), maxRemembered)], "\n")
+	}
+	out.Hash, out.Changed = p.hash, now
+	return &out, nil
+}
+
+func loginProfile(l *model.Login, name string) *iam.LoginProfile {
+	return &iam.LoginProfile{UserName: &name, CreateDate: &l.Created, PasswordResetRequired: &l.Reset}
+}
+
+func createLogin(c *action.Call, in *iam.CreateLoginProfileRequest) (*iam.CreateLoginProfileResponse, error) {
+	id, name, err := holderID(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	if loginOf(c.Tx, c.Account, id) != nil {
+		return nil, exists("Login Profile for user %s already exists.", name)
+	}
+	l, err := setPassword(&model.Login{ID: store.Key(c.Account, id), Account: c.Account, Holder: id, Created: c.Now(), Reset: val(in.PasswordResetRequired)}, c.Prepared.(*freshPassword), c.Now())
+	if err != nil {
+		return nil, err
+	}
+	return &iam.CreateLoginProfileResponse{LoginProfile: loginProfile(l, name)}, store.Logins.Put(c.Tx, l)
+}
+
+// findLogin returns the password that a request is about.
+func findLogin(c *action.Call, user *string) (*model.Login, string, error) {
+	id, name, err := holderID(c, user)
+	if err != nil {
+		return nil, "", err
+	}
+	l := loginOf(c.Tx, c.Account, id)
+	if l == nil {
+		return nil, "", noSuchEntity("Login Profile for User %s cannot be found.", name)
+	}
+	return l, name, nil
+}
+
+func getLogin(c *action.Call, in *iam.GetLoginProfileRequest) (*iam.GetLoginProfileResponse, error) {
+	l, name, err := findLogin(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	return &iam.GetLoginProfileResponse{LoginProfile: loginProfile(l, name)}, nil
+}
+
+func updateLogin(c *action.Call, in *iam.UpdateLoginProfileRequest) (*iam.UpdateLoginProfileResult, error) {
+	old, _, err := findLogin(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	l := *old
+	if p := c.Prepared.(*freshPassword); p.hash != "" {
+		changed, err := setPassword(old, p, c.Now())
+		if err != nil {
+			return nil, err
+		}
+		l = *changed
+		l.Reset = false
+	}
+	if in.PasswordResetRequired != nil {
+		l.Reset = *in.PasswordResetRequired
+	}
+	return done[iam.UpdateLoginProfileResult](store.Logins.Put(c.Tx, &l))
+}
+
+func deleteLogin(c *action.Call, in *iam.DeleteLoginProfileRequest) (*iam.DeleteLoginProfileResult, error) {
+	l, _, err := findLogin(c, in.UserName)
+	if err != nil {
+		return nil, err
+	}
+	return done[iam.DeleteLoginProfileResult](store.Logins.Delete(c.Tx, l.ID))
+}
+
+// prepareChange checks a user's old password before the new one.
+func prepareChange(ctx context.Context, in *iam.ChangePasswordRequest) (any, error) {
+	c := action.Of(ctx)
+	i, err := self(c)
+	if err != nil || i == nil || c.Identity.Session != nil && c.Identity.Session.Role != "" {
+		return nil, apierr.New("InvalidUserType", "Only IAM Users can change their own password")
+	}
+	l := loginOf(c.Tx, c.Account, i.ID)
+	if l == nil {
+		return nil, noSuchEntity("Login Profile for User %s cannot be found.", i.Name)
+	}
+	if err := guessing.begin(l.ID, c.Now()); err != nil {
+		return nil, err
+	}
+	if right, err := hasHash(ctx, l.Hash, *in.OldPassword); err != nil || !right {
+		return nil, firstError(err, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "The old password was incorrect."))
+	}
+	guessing.right(l.ID)
+	return newPassword(ctx, passwordPolicy(c.Tx, c.Account), l, *in.NewPassword)
+}
+
+func changePassword(c *action.Call, _ *iam.ChangePasswordRequest) (*iam.ChangePasswordResult, error) {
+	old, _, err := findLogin(c, nil)
+	if err != nil {
+		return nil, err
+	}
+	l, err := setPassword(old, c.Prepared.(*freshPassword), c.Now())
+	if err != nil {
+		return nil, err
+	}
+	l.Reset = false
+	return done[iam.ChangePasswordResult](store.Logins.Put(c.Tx, l))
+}
+
+func noPasswordPolicy(c *action.Call) error {
+	return noSuchEntity("The Password Policy with domain name %s cannot be found.", c.Account)
+}
+
+func getPasswordPolicy(c *action.Call, _ *iam.GetAccountPasswordPolicyRequest) (*iam.GetAccountPasswordPolicyResponse, error) {
+	p := passwordPolicy(c.Tx, c.Account)
+	if p == nil {
+		return nil, noPasswordPolicy(c)
+	}
+	out := &iam.PasswordPolicy{MinimumPasswordLength: new(int64(p.Length)), RequireSymbols: &p.Symbols, RequireNumbers: &p.Numbers, RequireUppercaseCharacters: &p.Uppercase,
+		RequireLowercaseCharacters: &p.Lowercase, AllowUsersToChangePassword: &p.UsersChange, ExpirePasswords: new(p.MaxAge > 0), HardExpiry: &p.HardExpiry}
+	if p.MaxAge > 0 {
+		out.MaxPasswordAge = new(int64(p.MaxAge))
+	}
+	if p.Remember > 0 {
+		out.PasswordReusePrevention = new(int64(p.Remember))
+	}
+	return &iam.GetAccountPasswordPolicyResponse{PasswordPolicy: out}, nil
+}
+
+// updatePasswordPolicy sets the whole policy: what a request leaves out gets IAM's default.
+func updatePasswordPolicy(c *action.Call, in *iam.UpdateAccountPasswordPolicyRequest) (*iam.UpdateAccountPasswordPolicyResult, error) {
+	p := model.PasswordPolicy{Length: 6, Symbols: val(in.RequireSymbols), Numbers: val(in.RequireNumbers), Uppercase: val(in.RequireUppercaseCharacters), Lowercase: val(in.RequireLowercaseCharacters),
+		UsersChange: val(in.AllowUsersToChangePassword), MaxAge: int(val(in.MaxPasswordAge)), Remember: int(val(in.PasswordReusePrevention)), HardExpiry: val(in.HardExpiry)}
+	if in.MinimumPasswordLength != nil {
+		p.Length = int(*in.MinimumPasswordLength)
+	}
+	if p.Length < 6 || p.Length > maxPassword || p.MaxAge < 0 || p.MaxAge > 1095 || p.Remember < 0 || p.Remember > maxRemembered {
+		return nil, invalid("MinimumPasswordLength is 6 to %d, MaxPasswordAge 1 to 1095 days, and PasswordReusePrevention 1 to %d.", maxPassword, maxRemembered)
+	}
+	return done[iam.UpdateAccountPasswordPolicyResult](setPasswordPolicy(c, p))
+}
+
+func deletePasswordPolicy(c *action.Call, _ *iam.DeleteAccountPasswordPolicyRequest) (*iam.DeleteAccountPasswordPolicyResult, error) {
+	if passwordPolicy(c.Tx, c.Account) == nil {
+		return nil, noPasswordPolicy(c)
+	}
+	return done[iam.DeleteAccountPasswordPolicyResult](setPasswordPolicy(c, model.PasswordPolicy{}))
+}
+
+func setPasswordPolicy(c *action.Call, p model.PasswordPolicy) error {
+	if !c.Knows(2) {
+		return store.ErrUpgrading
+	}
+	old := store.Accounts.Get(c.Tx, c.Account)
+	if old == nil {
+		return noSuchEntity("The account %s cannot be found.", c.Account)
+	}
+	a := *old
+	a.Passwords = p
+	return store.Accounts.Put(c.Tx, &a)
+}

@@ -1,0 +1,72 @@
+package iam
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+)
+
+// items is how DecodeAuthorizationMessage writes lists.
+type items[T any] struct {
+	Items []T `json:"items"`
+}
+
+// condition is a condition key with its values.
+type condition struct {
+	Key    string       `json:"key"`
+	Values items[value] `json:"values"`
+}
+
+type value struct {
+	Value string `json:"value"`
+}
+
+// statement is one that had a part in a refusal.
+type statement struct {
+	ID     string `json:"statementId"`
+	Effect string `json:"effect"`
+	Policy string `json:"policy"`
+}
+
+// explained is a refusal in full, in the form of STS's documentation.
+func explained(who *caller, r wire.Resource, ctx policy.Context, d policy.Decision) []byte {
+	var out struct {
+		Allowed      bool             `json:"allowed"`
+		ExplicitDeny bool             `json:"explicitDeny"`
+		Matched      items[statement] `json:"matchedStatements"`
+		Failures     items[value]     `json:"failures"`
+		Context      struct {
+			Principal struct {
+				ID   string `json:"id"`
+				Name string `json:"name"`
+				ARN  string `json:"arn"`
+			} `json:"principal"`
+			Action     string           `json:"action"`
+			Resource   string           `json:"resource"`
+			Conditions items[condition] `json:"conditions"`
+		} `json:"context"`
+	}
+	out.ExplicitDeny = d.Effect == policy.ExplicitDeny
+	out.Matched.Items, out.Failures.Items = []statement{}, []value{}
+	for _, m := range d.By {
+		out.Matched.Items = append(out.Matched.Items, statement{m.Statement.Sid, "DENY", m.Policy})
+	}
+	if d.Missing != "" {
+		out.Failures.Items = append(out.Failures.Items, value{d.String()})
+	}
+	p := &out.Context.Principal
+	p.ID, p.Name, p.ARN = who.Principal.ID, who.Principal.Name, who.SessionARN()
+	out.Context.Action, out.Context.Resource = r.Action, r.ARN
+	for _, key := range slices.Sorted(maps.Keys(ctx)) {
+		c := condition{Key: key}
+		for _, v := range ctx[key] {
+			c.Values.Items = append(c.Values.Items, value{v})
+		}
+		out.Context.Conditions.Items = append(out.Context.Conditions.Items, c)
+	}
+	b, _ := json.Marshal(out) // it is made of texts
+	return b
+}

@@ -1,0 +1,119 @@
+package iam
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// defaultSession is how long a role's sessions last unless the caller or the role says otherwise.
+const defaultSession = 3600
+
+func registerRoles(r *registry) {
+	wire.Handle(r, writes("CreateRole", "role"), createRole)
+	wire.Handle(r, reads("GetRole", "role"), func(c *action.Call, in *iam.GetRoleRequest) (*iam.GetRoleResponse, error) {
+		i, err := roles.get(c, *in.RoleName)
+		if err != nil {
+			return nil, err
+		}
+		return &iam.GetRoleResponse{Role: roleOf(i)}, nil
+	})
+	wire.Handle(r, reads("ListRoles", "role"), listRoles)
+	wire.Handle(r, writes("UpdateRole", "role"), updateRole)
+	wire.Handle(r, writes("UpdateRoleDescription", "role"), updateRoleDescription)
+	wire.Handle(r, writes("UpdateAssumeRolePolicy", "role"), updateAssumeRolePolicy)
+	wire.Handle(r, writes("DeleteRole", "role"), func(c *action.Call, in *iam.DeleteRoleRequest) (*iam.DeleteRoleResult, error) {
+		return done[iam.DeleteRoleResult](roles.remove(c, *in.RoleName, func(i *model.Identity) error {
+			if linked(i) {
+				return errProtected(i.Name)
+			}
+			if store.InstanceProfiles.Has(c.Tx, "role", i.ID) {
+				return conflict("Cannot delete entity, must remove roles from instance profile first.")
+			}
+			return nil
+		}))
+	})
+}
+
+func roleOf(i *model.Identity) *iam.Role {
+	return &iam.Role{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
+		AssumeRolePolicyDocument: encoded(i.Role.Trust), Description: text(i.Role.Description), MaxSessionDuration: new(int64(i.Role.MaxSession)), RoleLastUsed: roleUsed(i)}
+}
+
+// listedRole is a role as lists have it: without tags.
+func listedRole(i *model.Identity) *iam.Role {
+	r := roleOf(i)
+	r.Tags, r.RoleLastUsed = nil, nil
+	return r
+}
+
+func checkTrust(document string) error {
+	return checkDocument(policy.Trust, document, "Assume role policy size", maxTrustSize)
+}
+
+func createRole(c *action.Call, in *iam.CreateRoleRequest) (*iam.CreateRoleResponse, error) {
+	i, err := roles.create(c, in.RoleName, in.Path, in.PermissionsBoundary, in.Tags, func(i *model.Identity) error {
+		i.Role = model.RoleDescription{Trust: *in.AssumeRolePolicyDocument, Description: val(in.Description), MaxSession: defaultSession}
+		if in.MaxSessionDuration != nil {
+			i.Role.MaxSession = int(*in.MaxSessionDuration)
+		}
+		if linked(i) {
+			return invalid("The path %s is for roles of services: CreateServiceLinkedRole makes them.", servicePath)
+		}
+		return checkTrust(*in.AssumeRolePolicyDocument)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &iam.CreateRoleResponse{Role: roleOf(i)}, nil
+}
+
+func listRoles(c *action.Call, in *iam.ListRolesRequest) (*iam.ListRolesResponse, error) {
+	rows, truncated, next, err := page(c, "ListRoles", in.Marker, in.MaxItems, roles.list(c, in.PathPrefix), nameOf)
+	if err != nil {
+		return nil, err
+	}
+	return &iam.ListRolesResponse{Roles: mapped(rows, listedRole), IsTruncated: truncated, Marker: next}, nil
+}
+
+// describeRole changes what a role has besides other identities.
+func describeRole(c *action.Call, name string, fn func(*model.RoleDescription)) error {
+	return roles.change(c, name, func(i *model.Identity) error {
+		d := i.Role
+		fn(&d)
+		i.Role = d
+		return nil
+	})
+}
+
+func updateRole(c *action.Call, in *iam.UpdateRoleRequest) (*iam.UpdateRoleResponse, error) {
+	return done[iam.UpdateRoleResponse](describeRole(c, *in.RoleName, func(d *model.RoleDescription) {
+		if in.Description != nil {
+			d.Description = *in.Description
+		}
+		if in.MaxSessionDuration != nil {
+			d.MaxSession = int(*in.MaxSessionDuration)
+		}
+	}))
+}
+
+func updateRoleDescription(c *action.Call, in *iam.UpdateRoleDescriptionRequest) (*iam.UpdateRoleDescriptionResponse, error) {
+	if err := describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Description = *in.Description }); err != nil {
+		return nil, err
+	}
+	i, err := roles.get(c, *in.RoleName)
+	if err != nil {
+		return nil, err
+	}
+	return &iam.UpdateRoleDescriptionResponse{Role: roleOf(i)}, nil
+}
+
+func updateAssumeRolePolicy(c *action.Call, in *iam.UpdateAssumeRolePolicyRequest) (*iam.UpdateAssumeRolePolicyResult, error) {
+	if err := checkTrust(*in.PolicyDocument); err != nil {
+		return nil, err
+	}
+	return done[iam.UpdateAssumeRolePolicyResult](describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Trust = *in.PolicyDocument }))
+}

@@ -1,0 +1,119 @@
+package iam
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"reflect"
+	"regexp"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// servicePath is where roles of services are. Nobody but their service changes what they may do.
+const servicePath = "/aws-service-role/"
+
+// serviceNames are what AWS calls roles after that are not called as their service signs.
+var serviceNames = map[string]string{
+	"autoscaling": "AutoScaling", "elasticloadbalancing": "ElasticLoadBalancing", "spot": "EC2Spot", "spotfleet": "EC2SpotFleet", "ec2fleet": "EC2Fleet", "ecs": "ECS",
+	"eks": "AmazonEKS", "eks-nodegroup": "AmazonEKSNodegroup", "rds": "RDS", "elasticache": "ElastiCache", "es": "AmazonElasticsearchService", "opensearchservice": "AmazonOpenSearchService",
+	"transitgateway": "VPCTransitGateway", "ec2-instance-connect": "EC2InstanceConnect", "cloudtrail": "CloudTrail", "imagebuilder": "ImageBuilder", "ssm": "AmazonSSM", "backup": "Backup",
+}
+
+var serviceForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]*\.amazonaws\.com$`)
+
+func registerServiceLinked(r *registry) {
+	create := writes("CreateServiceLinkedRole", "role")
+	create.Partial = "kept and shown: no service here needs one"
+	wire.Handle(r, create, createServiceLinkedRole)
+	wire.Handle(r, writes("DeleteServiceLinkedRole", "role"), deleteServiceLinkedRole)
+	wire.Handle(r, reads("GetServiceLinkedRoleDeletionStatus", "role"), serviceLinkedRoleDeletionStatus)
+}
+
+// serviceRoleName is what the role of a service is called.
+func serviceRoleName(service, suffix string) string {
+	short, _, _ := strings.Cut(service, ".")
+	name := serviceNames[short]
+	if name == "" {
+		for part := range strings.SplitSeq(short, "-") {
+			name += strings.ToUpper(part[:min(1, len(part))]) + part[min(1, len(part)):]
+		}
+	}
+	if suffix != "" {
+		name += "_" + suffix
+	}
+	return "AWSServiceRoleFor" + name
+}
+
+// linked reports whether a role is a service's.
+func linked(i *model.Identity) bool {
+	return i.Kind == model.IAMRole && strings.HasPrefix(i.Path, servicePath)
+}
+
+func errProtected(name string) error {
+	return apierr.New("UnmodifiableEntity", "Cannot perform the operation on the protected role '%s' - this role is only modifiable by AWS", name)
+}
+
+// checkLinked refuses changes of a service's role but those of its description and tags.
+func checkLinked(was, is *model.Identity) error {
+	if !linked(was) {
+		return nil
+	}
+	same := *is
+	same.Tags, same.Role.Description = was.Tags, was.Role.Description
+	if !reflect.DeepEqual(&same, was) {
+		return errProtected(was.Name)
+	}
+	return nil
+}
+
+func createServiceLinkedRole(c *action.Call, in *iam.CreateServiceLinkedRoleRequest) (*iam.CreateServiceLinkedRoleResponse, error) {
+	service := *in.AWSServiceName
+	if !serviceForm.MatchString(service) {
+		return nil, apierr.New("InvalidInput", "%s is no service: one is called like autoscaling.amazonaws.com", service)
+	}
+	name := serviceRoleName(service, val(in.CustomSuffix))
+	if store.Identities.First(c.Tx, "name", store.IAMName(c.Account, model.IAMRole, name)) != nil {
+		return nil, apierr.New("InvalidInput", "Service role name %s has been taken in this account, please try a different suffix.", name)
+	}
+	i, err := roles.create(c, &name, new(servicePath+service+"/"), nil, nil, func(i *model.Identity) error {
+		i.Role = model.RoleDescription{
+			Trust:       `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"` + service + `"},"Action":"sts:AssumeRole"}]}`,
+			Description: val(in.Description), MaxSession: defaultSession,
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &iam.CreateServiceLinkedRoleResponse{Role: roleOf(i)}, nil
+}
+
+func deleteServiceLinkedRole(c *action.Call, in *iam.DeleteServiceLinkedRoleRequest) (*iam.DeleteServiceLinkedRoleResponse, error) {
+	i, err := roles.get(c, *in.RoleName)
+	if err != nil {
+		return nil, err
+	}
+	if !linked(i) {
+		return nil, apierr.New("InvalidInput", "%s is no service-linked role: DeleteRole deletes it.", i.Name)
+	}
+	var id [16]byte
+	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
+	task := "task" + i.Path + i.Name + "/" + hex.EncodeToString(id[:])
+	return &iam.DeleteServiceLinkedRoleResponse{DeletionTaskId: &task}, store.Identities.Delete(c.Tx, i.ID)
+}
+
+var taskForm = regexp.MustCompile(`^task` + servicePath + `[a-z0-9.-]+/[\w+=,.@-]+/[0-9a-f]{32}$`)
+
+// serviceLinkedRoleDeletionStatus: a task that was given out is done.
+func serviceLinkedRoleDeletionStatus(_ *action.Call, in *iam.GetServiceLinkedRoleDeletionStatusRequest) (*iam.GetServiceLinkedRoleDeletionStatusResponse, error) {
+	if !taskForm.MatchString(*in.DeletionTaskId) {
+		return nil, noSuchEntity("The deletion task %s cannot be found.", *in.DeletionTaskId)
+	}
+	return &iam.GetServiceLinkedRoleDeletionStatusResponse{Status: new("SUCCEEDED")}, nil
+}

@@ -1,0 +1,139 @@
+package iam
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// SignIn is what somebody enters the web console with.
+type SignIn struct {
+	Account  string // its id or alias
+	User     string // root is the account itself
+	Password string
+	Code     string // of one of the user's MFA devices, if there are any
+	// NewPassword takes the place of Password, where that has to be changed or somebody wants to.
+	NewPassword string
+}
+
+// ConsoleSession is how long a sign-in lasts.
+const ConsoleSession = 12 * time.Hour
+
+// Errors of EnterConsole that ask for more. All others than these and Throttling say nothing of what was wrong.
+const (
+	CodeWanted     = "MFARequired"            // Code is missing
+	PasswordWanted = "PasswordChangeRequired" // NewPassword is
+)
+
+// EnterConsole checks who signs in to the web console, and returns whose calls may follow: the identity has a
+// session, for auth.NewSession or for calls in this process. It writes, so it is for the server that leads: that
+// one counts the wrong guesses, and sees to it that a code is good once.
+func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity, error) {
+	wrong := apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Your authentication information is incorrect. Please try again.")
+	v, now := db.Stale(), time.Now()
+	l, called := loginNamed(v, in.Account, in.User)
+	whose, hash := "signin\x1f"+folded(in.Account)+"\x1f"+folded(in.User), nobodysHash
+	if l != nil {
+		whose, hash = l.ID, l.Hash
+	}
+	if err := guessing.begin(whose, now); err != nil {
+		return nil, err
+	}
+	if right, err := hasHash(ctx, hash, in.Password); err != nil || !right || l == nil {
+		return nil, firstError(err, wrong)
+	}
+	guessing.right(whose)
+	devices := devicesOf(v, l.Account, l.Holder)
+	if len(devices) > 0 && in.Code == "" {
+		return nil, apierr.WithStatus(http.StatusForbidden, CodeWanted, "Enter a code of your MFA device.")
+	}
+	p := passwordPolicy(v, l.Account)
+	old := p != nil && p.MaxAge > 0 && now.After(l.Changed.AddDate(0, 0, p.MaxAge))
+	if old && p.HardExpiry {
+		return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Your password is too old. An administrator of the account can set another one.")
+	}
+	var fresh *freshPassword
+	if in.NewPassword != "" {
+		var err error
+		if fresh, err = newPassword(ctx, p, l, in.NewPassword); err != nil {
+			return nil, err
+		}
+	} else if old || l.Reset {
+		return nil, apierr.WithStatus(http.StatusForbidden, PasswordWanted, "Choose a new password.")
+	}
+	who := &action.Identity{Account: l.Account, User: called, Session: &action.Session{}}
+	err := db.Update(ctx, store.Meta{Action: "ConsoleLogin", Actor: who.ARN()}, func(tx *store.Tx) error {
+		now := tx.Now()
+		who.Session.Issued, who.Session.Ends = now, now.Add(ConsoleSession)
+		row := store.Logins.Get(tx, l.ID)
+		if row == nil || row.Hash != l.Hash { // it was changed since
+			return wrong
+		}
+		used := *row
+		if fresh != nil {
+			changed, err := setPassword(row, fresh, now)
+			if err != nil {
+				return err
+			}
+			used = *changed
+			used.Reset = false
+		}
+		used.Used = now
+		if err := useOne(tx, devicesOf(tx, l.Account, l.Holder), in.Code); err != nil {
+			if errors.Is(err, errWrongCode) {
+				return wrong
+			}
+			return err
+		}
+		if len(devices) > 0 {
+			who.Session.MFA = now
+		}
+		return store.Logins.Put(tx, &used)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return who, nil
+}
+
+// loginNamed returns the password of an account's user, with the user's name as it is written.
+func loginNamed(r store.Reader, account, user string) (*model.Login, string) {
+	a := store.Accounts.Get(r, account)
+	if a == nil {
+		a = store.Accounts.First(r, "alias", account)
+	}
+	if a == nil || account == "" {
+		return nil, ""
+	}
+	if folded(user) == root {
+		return loginOf(r, a.ID, root), root
+	}
+	i := store.Identities.First(r, "name", store.IAMName(a.ID, model.IAMUser, user))
+	if i == nil {
+		return nil, ""
+	}
+	return loginOf(r, a.ID, i.ID), i.Name
+}
+
+// useOne uses up a code of any one of some devices, if there are any.
+func useOne(tx *store.Tx, devices []*model.MFADevice, code string) error {
+	if len(devices) == 0 {
+		return nil
+	}
+	if err := guessing.begin(devices[0].ID, tx.Now()); err != nil {
+		return err
+	}
+	for _, d := range devices {
+		if used, ok := use(d, code, tx.Now()); ok {
+			guessing.right(devices[0].ID)
+			return store.MFADevices.Put(tx, used)
+		}
+	}
+	return errWrongCode
+}

@@ -1,0 +1,243 @@
+package iam
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func registerSimulator(r *registry) {
+	wire.Handle(r, reads("SimulateCustomPolicy", "policy"), simulateCustom)
+	wire.Handle(r, reads("SimulatePrincipalPolicy", "user"), simulatePrincipal)
+	wire.Handle(r, reads("GetContextKeysForCustomPolicy", "policy"), func(_ *action.Call, in *iam.GetContextKeysForCustomPolicyRequest) (*iam.GetContextKeysForPolicyResponse, error) {
+		all, err := inputs("PolicyInputList", in.PolicyInputList)
+		return &iam.GetContextKeysForPolicyResponse{ContextKeyNames: keysIn(all)}, err
+	})
+	wire.Handle(r, reads("GetContextKeysForPrincipalPolicy", "user"), func(c *action.Call, in *iam.GetContextKeysForPrincipalPolicyRequest) (*iam.GetContextKeysForPolicyResponse, error) {
+		all, err := inputs("PolicyInputList", in.PolicyInputList)
+		if err != nil {
+			return nil, err
+		}
+		_, own, err := source(c, *in.PolicySourceArn)
+		if err != nil {
+			return nil, err
+		}
+		return &iam.GetContextKeysForPolicyResponse{ContextKeyNames: keysIn(append(all, own.Identity...))}, nil
+	})
+}
+
+// inputs reads the documents of a request's list.
+func inputs(parameter string, all []string) (out []policy.Attached, err error) {
+	for i, document := range all {
+		name := fmt.Sprintf("%s.%d", parameter, i+1)
+		p, err := input(policy.Identity, name, document)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, p)
+	}
+	return out, nil
+}
+
+func input(kind policy.Kind, name, document string) (policy.Attached, error) {
+	p, err := policy.Parse(kind, document)
+	if fault, ok := errors.AsType[*policy.SyntaxError](err); ok {
+		return policy.Attached{}, apierr.New("InvalidInput", "Invalid Input Policy %s: %s", name, fault)
+	}
+	return policy.Attached{Name: name, Policy: p}, err
+}
+
+func keysIn(all []policy.Attached) []string {
+	out := []string{}
+	for _, p := range all {
+		out = append(out, p.Keys()...)
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// simulation is what both actions of the simulator ask.
+type simulation struct {
+	policies  policy.Policies
+	principal policy.Principal
+	owner     string
+	context   policy.Context
+	keys      []string // that the policies look at
+}
+
+func simulateCustom(c *action.Call, in *iam.SimulateCustomPolicyRequest) (*iam.SimulatePolicyResponse, error) {
+	own, err := inputs("PolicyInputList", in.PolicyInputList)
+	if err != nil {
+		return nil, err
+	}
+	if in.ResourcePolicy != nil && in.CallerArn == nil {
+		return nil, apierr.New("InvalidInput", "A ResourcePolicy needs a CallerArn: it says what somebody may do.")
+	}
+	s := &simulation{policies: policy.Policies{Identity: own}, principal: policy.Principal{Kind: policy.User, Account: c.Account}}
+	return s.run(c, &iam.SimulatePrincipalPolicyRequest{PermissionsBoundaryPolicyInputList: in.PermissionsBoundaryPolicyInputList, ActionNames: in.ActionNames, ResourceArns: in.ResourceArns, ResourcePolicy: in.ResourcePolicy,
+		ResourceOwner: in.ResourceOwner, CallerArn: in.CallerArn, ContextEntries: in.ContextEntries, MaxItems: in.MaxItems, Marker: in.Marker})
+}
+
+// source returns an identity of the account with its policies.
+func source(c *action.Call, arn string) (*model.Identity, *policy.Policies, error) {
+	p, err := principalNamed(arn)
+	if err != nil {
+		return nil, nil, err
+	}
+	kind := map[policy.PrincipalKind]string{policy.User: model.IAMUser, policy.Session: model.IAMRole}[p.Kind]
+	if strings.Contains(arn, ":group/") {
+		kind = model.IAMGroup
+	}
+	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, kind, p.Name))
+	if i == nil || i.ARN() != arn {
+		return nil, nil, noSuchEntity("The entity %s cannot be found.", arn)
+	}
+	own, err := stored.of(c.Tx, i)
+	return i, own, err
+}
+
+func simulatePrincipal(c *action.Call, in *iam.SimulatePrincipalPolicyRequest) (*iam.SimulatePolicyResponse, error) {
+	i, own, err := source(c, *in.PolicySourceArn)
+	if err != nil {
+		return nil, err
+	}
+	more, err := inputs("PolicyInputList", in.PolicyInputList)
+	if err != nil {
+		return nil, err
+	}
+	s := &simulation{policies: *own, principal: principalOf(i)}
+	s.policies.Identity = append(slices.Clip(own.Identity), more...)
+	return s.run(c, in)
+}
+
+// run decides each action on each resource, by the code that real calls go through.
+func (s *simulation) run(c *action.Call, in *iam.SimulatePrincipalPolicyRequest) (*iam.SimulatePolicyResponse, error) {
+	if err := s.prepare(in); err != nil {
+		return nil, err
+	}
+	resources := in.ResourceArns
+	if len(resources) == 0 {
+		resources = []string{"*"}
+	}
+	type pair struct{ key, action, resource string }
+	var all []pair
+	for _, a := range in.ActionNames {
+		if !strings.Contains(a, ":") {
+			return nil, apierr.New("InvalidInput", "Invalid Action Name: %q. It has a service and a name, such as ec2:StopInstances.", a)
+		}
+		for _, r := range resources {
+			all = append(all, pair{fmt.Sprintf("%09d", len(all)), a, r})
+		}
+	}
+	rows, truncated, next, err := page(c, "Simulate", in.Marker, in.MaxItems, all, func(p pair) string { return p.key })
+	if err != nil {
+		return nil, err
+	}
+	return &iam.SimulatePolicyResponse{IsTruncated: truncated, Marker: next, EvaluationResults: mapped(rows, func(p pair) *iam.EvaluationResult { return s.decide(p.action, p.resource) })}, nil
+}
+
+// prepare reads what a request says besides its own policies.
+func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
+	boundary, err := inputs("PermissionsBoundaryPolicyInputList", in.PermissionsBoundaryPolicyInputList)
+	if err != nil {
+		return err
+	}
+	if len(boundary) > 1 {
+		return apierr.New("InvalidInput", "A caller has one permissions boundary at most.")
+	}
+	if len(boundary) == 1 {
+		s.policies.Boundary = &boundary[0]
+	}
+	if in.CallerArn != nil {
+		if s.principal, err = principalNamed(*in.CallerArn); err != nil {
+			return err
+		}
+	}
+	if in.ResourcePolicy != nil {
+		kind := policy.Resource
+		if !slices.ContainsFunc(in.ActionNames, func(a string) bool { return !strings.HasPrefix(folded(a), "sts:") }) {
+			kind, s.policies.Required = policy.Trust, true
+		}
+		p, err := input(kind, "ResourcePolicy", *in.ResourcePolicy)
+		if err != nil {
+			return err
+		}
+		s.policies.Resource = &p
+	}
+	if s.owner = val(in.ResourceOwner); strings.HasPrefix(s.owner, "arn:") {
+		if p, err := principalNamed(s.owner); err == nil {
+			s.owner = p.Account
+		}
+	}
+	if s.owner == "" && in.ResourcePolicy == nil {
+		s.owner = s.principal.Account // policies of the caller alone say nothing of other accounts
+	}
+	given := policy.Context{}
+	for _, e := range in.ContextEntries {
+		if e == nil || val(e.ContextKeyName) == "" {
+			return apierr.New("InvalidInput", "A context entry needs a ContextKeyName.")
+		}
+		given.Set(*e.ContextKeyName, e.ContextKeyValues...)
+	}
+	s.context = keysOfPrincipal(s.principal).With(given)
+	all := slices.Clone(s.policies.Identity)
+	if s.policies.Boundary != nil {
+		all = append(all, *s.policies.Boundary)
+	}
+	if s.policies.Resource != nil {
+		all = append(all, *s.policies.Resource)
+	}
+	s.keys = keysIn(all)
+	return nil
+}
+
+func (s *simulation) decide(name, resource string) *iam.EvaluationResult {
+	p := s.policies
+	p.Required = p.Required || p.Resource != nil && strings.HasPrefix(folded(name), "kms:")
+	d := policy.Decide(&policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.owner, Context: s.context}, &p)
+	out := &iam.EvaluationResult{EvalActionName: &name, EvalResourceName: &resource, EvalDecision: new(d.Effect.String()), MissingContextValues: []string{}, MatchedStatements: []*iam.Statement{}}
+	for _, key := range s.keys {
+		if _, ok := s.context[folded(key)]; !ok {
+			out.MissingContextValues = append(out.MissingContextValues, key)
+		}
+	}
+	for _, m := range d.By {
+		out.MatchedStatements = append(out.MatchedStatements, &iam.Statement{SourcePolicyId: &m.Policy, SourcePolicyType: new(sourceType(m)), StartPosition: positionOf(m.Statement.Start), EndPosition: positionOf(m.Statement.End)})
+	}
+	if p.Boundary != nil {
+		allowed := d.Missing != policy.OfBoundary && (len(d.By) == 0 || d.Effect != policy.ExplicitDeny || d.By[0].Sort != policy.OfBoundary)
+		out.PermissionsBoundaryDecisionDetail = &iam.PermissionsBoundaryDecisionDetail{AllowedByPermissionsBoundary: &allowed}
+	}
+	return out
+}
+
+func positionOf(p policy.Position) *iam.Position {
+	return &iam.Position{Line: new(int64(p.Line)), Column: new(int64(p.Column))}
+}
+
+// sourceType says where a policy is kept, in the simulator's words.
+func sourceType(m policy.Match) string {
+	switch {
+	case m.Sort == policy.OfResource:
+		return iam.PolicySourceTypeResource
+	case strings.HasPrefix(m.Policy, "arn:aws:iam::"+everyAccount+":"):
+		return iam.PolicySourceTypeAwsManaged
+	case strings.HasPrefix(m.Policy, "arn:"):
+		return iam.PolicySourceTypeUserManaged
+	}
+	for _, kind := range []string{iam.PolicySourceTypeUser, iam.PolicySourceTypeGroup, iam.PolicySourceTypeRole} {
+		if strings.Contains(m.Policy, " of the "+kind+" ") {
+			return kind
+		}
+	}
+	return iam.PolicySourceTypeNone
+}

@@ -1,0 +1,93 @@
+package iam
+
+import (
+	"fmt"
+	"sync"
+
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// documents keeps parsed documents by their text. They are a few per account, and asked for by
+// every call.
+type documents struct {
+	mu     sync.Mutex
+	parsed map[string]*policy.Policy
+}
+
+// cachedDocuments bounds the cache, which begins again then.
+const cachedDocuments = 10000
+
+// read parses a stored document. It was checked when it was stored, so an error is a fault of the
+// program: nobody may be let in or out by what is left of the policies.
+func (d *documents) read(kind policy.Kind, name, document string) (policy.Attached, error) {
+	key := string(rune('0'+kind)) + document
+	d.mu.Lock()
+	p := d.parsed[key]
+	d.mu.Unlock()
+	if p == nil {
+		var err error
+		if p, err = policy.Parse(kind, document); err != nil {
+			return policy.Attached{}, fmt.Errorf("read the stored policy %s: %w", name, err)
+		}
+		d.mu.Lock()
+		if d.parsed == nil || len(d.parsed) >= cachedDocuments {
+			d.parsed = map[string]*policy.Policy{}
+		}
+		d.parsed[key] = p
+		d.mu.Unlock()
+	}
+	return policy.Attached{Name: name, Policy: p}, nil
+}
+
+// managed returns the document of a managed policy that counts.
+func (d *documents) managed(r store.Reader, account, arn string) (policy.Attached, error) {
+	p := policyNamed(r, account, arn)
+	if p == nil || p.Version(p.Default) == nil {
+		return policy.Attached{}, fmt.Errorf("the policy %s is attached and not there", arn)
+	}
+	return d.read(policy.Identity, arn, p.Version(p.Default).Document)
+}
+
+// own returns what is attached to an identity itself.
+func (d *documents) own(r store.Reader, i *model.Identity) (out []policy.Attached, err error) {
+	for _, in := range i.Inline {
+		p, err := d.read(policy.Identity, fmt.Sprintf("%s of the %s %s", in.Name, i.Kind, i.Name), in.Document)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, p)
+	}
+	for _, arn := range i.Attached {
+		p, err := d.managed(r, i.Account, arn)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, p)
+	}
+	return out, nil
+}
+
+// of returns all policies that say what an identity may do: its own, its groups' and its boundary.
+func (d *documents) of(r store.Reader, i *model.Identity) (*policy.Policies, error) {
+	var out policy.Policies
+	for _, one := range append([]*model.Identity{i}, groupsOf(r, i)...) {
+		p, err := d.own(r, one)
+		if err != nil {
+			return nil, err
+		}
+		out.Identity = append(out.Identity, p...)
+	}
+	if i.Boundary != "" {
+		p, err := d.managed(r, i.Account, i.Boundary)
+		if err != nil {
+			return nil, err
+		}
+		out.Boundary = &p
+	}
+	return &out, nil
+}
+
+// stored has the documents of all accounts.
+var stored documents

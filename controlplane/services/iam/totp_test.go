@@ -1,0 +1,76 @@
+package iam
+
+import (
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// The codes of RFC 6238's appendix B, with its last six digits.
+func TestCodes(t *testing.T) {
+	for at, want := range map[int64]string{59: "287082", 1111111109: "081804", 1111111111: "050471", 1234567890: "005924", 2000000000: "279037", 20000000000: "353130"} {
+		if got := codeOf([]byte("12345678901234567890"), at/codeSeconds); got != want {
+			t.Errorf("at %d: %s, want %s", at, got, want)
+		}
+	}
+}
+
+// A code counts once, and none from before it; a clock that is off is followed.
+func TestCodesCountOnce(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	step := now.Unix() / codeSeconds
+	d := &model.MFADevice{Seed: []byte("seed")}
+	if _, ok := synchronise(d, codeOf(d.Seed, step-30), codeOf(d.Seed, step-29), now); ok {
+		t.Error("codes of a quarter of an hour ago were taken")
+	}
+	if _, ok := synchronise(d, codeOf(d.Seed, step), codeOf(d.Seed, step+2), now); ok {
+		t.Error("codes that do not follow each other were taken")
+	}
+	d, ok := synchronise(d, codeOf(d.Seed, step+9), codeOf(d.Seed, step+10), now)
+	if !ok || d.Drift != 10 {
+		t.Fatalf("a device that is five minutes ahead: %+v", d)
+	}
+	if _, ok := use(d, codeOf(d.Seed, step+10), now); ok {
+		t.Error("a code was taken twice")
+	}
+	next, ok := use(d, codeOf(d.Seed, step+11), now)
+	if !ok {
+		t.Fatal("the next code was refused")
+	}
+	for _, wrong := range []string{codeOf(d.Seed, step+11), codeOf(d.Seed, step+20), codeOf(d.Seed, step), "", "12345"} {
+		if _, ok := use(next, wrong, now); ok {
+			t.Errorf("%q was taken", wrong)
+		}
+	}
+}
+
+// Guesses are slowed down, also those at one moment, until one is right.
+func TestGuesses(t *testing.T) {
+	var g guesses
+	now := time.Unix(1_800_000_000, 0)
+	try := func() bool { return g.begin("amy", now) == nil }
+	for range freeGuesses {
+		if !try() {
+			t.Fatal("refused too early")
+		}
+	}
+	if try() {
+		t.Error("one guess too many")
+	}
+	if now = now.Add(firstPause); !try() || try() {
+		t.Error("after the first pause there is one guess")
+	}
+	if now = now.Add(firstPause); try() {
+		t.Error("the second pause is no longer than the first")
+	}
+	if now = now.Add(firstPause); !try() {
+		t.Error("the second pause has no end")
+	}
+	g.right("amy")
+	for range 2 {
+		if !try() {
+			t.Error("who was right is still slowed down")
+		}
+	}
+}

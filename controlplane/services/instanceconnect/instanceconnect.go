@@ -1,0 +1,120 @@
+// Package instanceconnect is EC2 Instance Connect: SSH keys that let somebody into a guest, or to its serial console, for
+// a minute. A guest's sshd reads its keys from the metadata service.
+package instanceconnect
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"regexp"
+	"strings"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Life is how long a key lets its owner in. A connection that began within it goes on.
+const Life = time.Minute
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call]) {
+	r.Add(instanceconnect.Service)
+	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSSHPublicKey", Mutates: true, Resource: "instance"}, sendKey)
+	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSerialConsoleSSHPublicKey", Mutates: true, Resource: "instance"}, sendSerialKey)
+	wire.Resources(r, "instanceconnect:SendSSHPublicKey", func(c *action.Call, in *instanceconnect.SendSSHPublicKeyRequest) []wire.Resource {
+		about := instance(c, *in.InstanceId)
+		about.Keys["ec2:osuser"] = []string{*in.InstanceOSUser}
+		return []wire.Resource{about}
+	})
+	wire.Resources(r, "instanceconnect:SendSerialConsoleSSHPublicKey", func(c *action.Call, in *instanceconnect.SendSerialConsoleSSHPublicKeyRequest) []wire.Resource {
+		return []wire.Resource{instance(c, *in.InstanceId)}
+	})
+}
+
+// instance is what policies see of an instance, also of one that is not there.
+func instance(c *action.Call, id string) wire.Resource {
+	about, ok := ec2.ResourceNamed(c, id)
+	if !ok {
+		about.ARN = "arn:aws:ec2:" + c.Region + ":" + c.Account + ":instance/" + id
+	}
+	if about.Keys == nil {
+		about.Keys = map[string][]string{}
+	}
+	return about
+}
+
+// osUser has the names that the service takes: Linux's, and those of a directory.
+var osUser = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9@._-]{0,30}[A-Za-z0-9$_-]?$`)
+
+func sendKey(c *action.Call, in *instanceconnect.SendSSHPublicKeyRequest) (*instanceconnect.SendSSHPublicKeyResponse, error) {
+	if !osUser.MatchString(*in.InstanceOSUser) || strings.Trim(*in.InstanceOSUser, "0123456789") == "" {
+		return nil, invalid("InstanceOSUser is no name of a user: it has up to 32 letters, digits and @ . _ -, and not digits alone.")
+	}
+	i, err := running(c, *in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	if in.AvailabilityZone != nil && *in.AvailabilityZone != i.Zone {
+		return nil, invalid("Instance %s is in %s, not in the AvailabilityZone %s.", i.ID, i.Zone, *in.AvailabilityZone)
+	}
+	return &instanceconnect.SendSSHPublicKeyResponse{RequestId: &c.RequestID, Success: new(true)}, send(c, i, *in.InstanceOSUser, *in.SSHPublicKey)
+}
+
+func sendSerialKey(c *action.Call, in *instanceconnect.SendSerialConsoleSSHPublicKeyRequest) (*instanceconnect.SendSerialConsoleSSHPublicKeyResponse, error) {
+	if !store.Accounts.Get(c, c.Account).SerialConsole(c.Region) {
+		return nil, apierr.New("SerialConsoleAccessDisabledException", "Your account may not use the serial console in %s: `aws ec2 enable-serial-console-access` lets it.", c.Region)
+	}
+	i, err := running(c, *in.InstanceId)
+	if err != nil {
+		return nil, err
+	}
+	return &instanceconnect.SendSerialConsoleSSHPublicKeyResponse{RequestId: &c.RequestID, Success: new(true)}, send(c, i, "", *in.SSHPublicKey)
+}
+
+// running returns an instance of the caller's that takes keys.
+func running(c *action.Call, id string) (*model.Instance, error) {
+	i := store.Instances.Get(c, id)
+	if i == nil || i.Account != c.Account || i.Region != c.Region {
+		return nil, apierr.New("EC2InstanceNotFoundException", "There is no instance %s in %s.", id, c.Region)
+	}
+	if state := lifecycle.State(c, i).Name; state != "running" {
+		return nil, apierr.New("EC2InstanceStateInvalidException", "Instance %s is %s: only a running one can be connected to.", i.ID, state)
+	}
+	return i, nil
+}
+
+// send stores a key. Those that have ended go then: nothing reads them any more.
+func send(c *action.Call, i *model.Instance, user, key string) error {
+	if !c.Knows(3) {
+		return store.ErrUpgrading
+	}
+	pub, _, _, rest, err := ssh.ParseAuthorizedKey([]byte(key))
+	if err != nil || len(bytes.TrimSpace(rest)) > 0 || pub.Type() != ssh.KeyAlgoRSA && pub.Type() != ssh.KeyAlgoED25519 {
+		return invalid("SSHPublicKey is no public key of OpenSSH: one line that begins with ssh-ed25519 or ssh-rsa.")
+	}
+	for old := range store.ConnectKeys.List(c) {
+		if !c.Now().Before(old.Ends) {
+			if err := store.ConnectKeys.Delete(c.Tx, old.ID); err != nil {
+				return err
+			}
+		}
+	}
+	sum := sha256.Sum256(pub.Marshal())
+	return store.ConnectKeys.Put(c.Tx, &model.ConnectKey{
+		ID: store.Key(i.ID, user, hex.EncodeToString(sum[:8])), Instance: i.ID, User: user, Line: strings.TrimSpace(string(ssh.MarshalAuthorizedKey(pub))),
+		By: c.Actor, Request: c.RequestID, Ends: c.Now().Add(Life),
+	})
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("InvalidArgsException", format, args...)
+}

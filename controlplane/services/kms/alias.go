@@ -1,0 +1,126 @@
+package kms
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const maxAliases = 50 // of a key
+
+var aliasForm = regexp.MustCompile(`^alias/[a-zA-Z0-9/_-]+$`)
+
+func checkAlias(name string) error {
+	switch {
+	case strings.HasPrefix(name, "alias/aws/"):
+		return apierr.New("NotAuthorizedException", "Aliases that begin with alias/aws/ are this cloud's own: choose another name.")
+	case !strings.HasPrefix(name, "alias/"):
+		return invalid("Alias must start with the prefix \"alias/\". Please see AWS' documentation for the format of aliases.")
+	case !aliasForm.MatchString(name):
+		return apierr.New("InvalidAliasNameException", "Alias contains invalid characters for an alias: it may have letters, digits, and / _ -")
+	}
+	return nil
+}
+
+func alias(c *action.Call, name string) (*model.KMSAlias, error) {
+	a := store.KMSAliases.Get(c, envelope.AliasID(c.Account, c.Region, name))
+	if a == nil {
+		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, clip(name))
+	}
+	return a, nil
+}
+
+// target returns the key that an alias is to name.
+func target(c *action.Call, said *string) (*model.KMSKey, error) {
+	if strings.Contains(val(said), "alias/") {
+		return nil, invalid("Aliases must refer to keys, not aliases")
+	}
+	k, err := lasting(c, said)
+	if err != nil {
+		return nil, err
+	}
+	if n := store.KMSAliases.Count(c, "key", k.ID); n >= maxAliases {
+		return nil, apierr.New("LimitExceededException", "%s has %d aliases, which is the most that a key may have.", k.ARN(), n)
+	}
+	return k, nil
+}
+
+func (a *API) createAlias(c *action.Call, in *kms.CreateAliasRequest) (*kms.CreateAliasResult, error) {
+	name := val(in.AliasName)
+	if err := checkAlias(name); err != nil {
+		return nil, err
+	}
+	k, err := target(c, in.TargetKeyId)
+	if err != nil {
+		return nil, err
+	}
+	id := envelope.AliasID(c.Account, c.Region, name)
+	if was := store.KMSAliases.Get(c, id); was != nil {
+		return nil, apierr.New("AlreadyExistsException", "An alias with the name %s already exists", was.ARN())
+	}
+	return nil, store.KMSAliases.Put(c.Tx, &model.KMSAlias{ID: id, Owned: k.Owned, Name: name, Key: k.ID, Created: c.Now(), Updated: c.Now()})
+}
+
+func (a *API) updateAlias(c *action.Call, in *kms.UpdateAliasRequest) (*kms.UpdateAliasResult, error) {
+	name := val(in.AliasName)
+	if err := checkAlias(name); err != nil {
+		return nil, err
+	}
+	row, err := alias(c, name)
+	if err != nil {
+		return nil, err
+	}
+	k, err := target(c, in.TargetKeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *row
+	next.Key, next.Updated = k.ID, c.Now()
+	return nil, store.KMSAliases.Put(c.Tx, &next)
+}
+
+func (a *API) deleteAlias(c *action.Call, in *kms.DeleteAliasRequest) (*kms.DeleteAliasResult, error) {
+	name := val(in.AliasName)
+	if err := checkAlias(name); err != nil {
+		return nil, err
+	}
+	row, err := alias(c, name)
+	if err != nil {
+		return nil, err
+	}
+	return nil, store.KMSAliases.Delete(c.Tx, row.ID)
+}
+
+func (a *API) listAliases(c *action.Call, in *kms.ListAliasesRequest) (*kms.ListAliasesResponse, error) {
+	of := ""
+	if in.KeyId != nil {
+		k, err := key(c, in.KeyId)
+		if err != nil {
+			return nil, err
+		}
+		of = k.ID
+	}
+	own := envelope.AliasID(c.Account, c.Region, "")
+	all := func(yield func(*model.KMSAlias) bool) {
+		for x := range store.KMSAliases.From(c, own) {
+			if !strings.HasPrefix(x.ID, own) || (of == "" || x.Key == of) && !yield(x) {
+				return
+			}
+		}
+	}
+	rows, next, more, err := page(c, "ListAliases"+of, in.Limit, in.Marker, 50, all, func(x *model.KMSAlias) string { return x.ID })
+	if err != nil {
+		return nil, err
+	}
+	out := &kms.ListAliasesResponse{Aliases: []*kms.AliasListEntry{}, NextMarker: next, Truncated: more}
+	for _, x := range rows {
+		out.Aliases = append(out.Aliases, &kms.AliasListEntry{AliasName: &x.Name, AliasArn: new(x.ARN()), TargetKeyId: &x.Key, CreationDate: &x.Created, LastUpdatedDate: &x.Updated})
+	}
+	return out, nil
+}

@@ -1,0 +1,157 @@
+package kms
+
+import (
+	"crypto/rand"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const symmetric = kms.EncryptionAlgorithmSpecSYMMETRICDEFAULT
+
+func checkAlgorithm(all ...*string) error {
+	for _, a := range all {
+		if a != nil && *a != symmetric {
+			return apierr.New("InvalidKeyUsageException", "The encryption algorithm %s is not compatible with symmetric keys: it can be %s.", *a, symmetric)
+		}
+	}
+	return nil
+}
+
+func checkRecipient(r *kms.RecipientInfo) error {
+	if r != nil {
+		return apierr.New("UnsupportedOperationException", "Recipient is not supported: there are no enclaves.")
+	}
+	return nil
+}
+
+func (a *API) encrypt(c *action.Call, in *kms.EncryptRequest) (*kms.EncryptResponse, error) {
+	if err := checkAlgorithm(in.EncryptionAlgorithm); err != nil {
+		return nil, err
+	}
+	k, err := key(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	blob, err := envelope.Encrypt(a.keys, k, in.Plaintext, in.EncryptionContext)
+	if err != nil {
+		return nil, unsealed(err)
+	}
+	return &kms.EncryptResponse{CiphertextBlob: blob, KeyId: new(k.ARN()), EncryptionAlgorithm: new(symmetric)}, nil
+}
+
+// opened decrypts something. said is the key that the caller expects it to be encrypted under, if any.
+func (a *API) opened(c *action.Call, blob []byte, said *string, context map[string]string) (*model.KMSKey, []byte, error) {
+	k := envelope.Of(c, blob)
+	if k == nil || !k.OwnedBy(c.Account, c.Region) {
+		return nil, nil, envelope.ErrCiphertext
+	}
+	if said != nil {
+		want, err := key(c, said)
+		if err != nil {
+			return nil, nil, err
+		}
+		if want.ID != k.ID {
+			return nil, nil, apierr.New("IncorrectKeyException", "The key ID in the request does not identify a CMK that can perform this operation.")
+		}
+	}
+	plain, err := envelope.Decrypt(a.keys, k, blob, context)
+	if err != nil {
+		return nil, nil, unsealed(err)
+	}
+	return k, plain, nil
+}
+
+func (a *API) decrypt(c *action.Call, in *kms.DecryptRequest) (*kms.DecryptResponse, error) {
+	if err := checkAlgorithm(in.EncryptionAlgorithm); err != nil {
+		return nil, err
+	}
+	if err := checkRecipient(in.Recipient); err != nil {
+		return nil, err
+	}
+	k, plain, err := a.opened(c, in.CiphertextBlob, in.KeyId, in.EncryptionContext)
+	if err != nil {
+		return nil, err
+	}
+	return &kms.DecryptResponse{KeyId: new(k.ARN()), Plaintext: plain, EncryptionAlgorithm: new(symmetric)}, nil
+}
+
+func (a *API) reEncrypt(c *action.Call, in *kms.ReEncryptRequest) (*kms.ReEncryptResponse, error) {
+	if err := checkAlgorithm(in.SourceEncryptionAlgorithm, in.DestinationEncryptionAlgorithm); err != nil {
+		return nil, err
+	}
+	to, err := key(c, in.DestinationKeyId)
+	if err != nil {
+		return nil, err
+	}
+	from, plain, err := a.opened(c, in.CiphertextBlob, in.SourceKeyId, in.SourceEncryptionContext)
+	if err != nil {
+		return nil, err
+	}
+	blob, err := envelope.Encrypt(a.keys, to, plain, in.DestinationEncryptionContext)
+	if err != nil {
+		return nil, unsealed(err)
+	}
+	return &kms.ReEncryptResponse{
+		CiphertextBlob: blob, SourceKeyId: new(from.ARN()), KeyId: new(to.ARN()), SourceEncryptionAlgorithm: new(symmetric), DestinationEncryptionAlgorithm: new(symmetric),
+	}, nil
+}
+
+// dataKey makes a key of the size that a request wants, and encrypts it.
+func (a *API) dataKey(c *action.Call, said, spec *string, size *int64, context map[string]string) (k *model.KMSKey, plain, blob []byte, err error) {
+	n := val(size)
+	switch {
+	case (spec == nil) == (size == nil):
+		return nil, nil, nil, invalid("Please specify either number of bytes or key spec.")
+	case val(spec) == kms.DataKeySpecAES256:
+		n = 32
+	case val(spec) == kms.DataKeySpecAES128:
+		n = 16
+	}
+	if k, err = key(c, said); err != nil {
+		return nil, nil, nil, err
+	}
+	plain = make([]byte, n)
+	_, _ = rand.Read(plain)
+	if blob, err = envelope.Encrypt(a.keys, k, plain, context); err != nil {
+		return nil, nil, nil, unsealed(err)
+	}
+	return k, plain, blob, nil
+}
+
+func (a *API) generateDataKey(c *action.Call, in *kms.GenerateDataKeyRequest) (*kms.GenerateDataKeyResponse, error) {
+	if err := checkRecipient(in.Recipient); err != nil {
+		return nil, err
+	}
+	k, plain, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
+	if err != nil {
+		return nil, err
+	}
+	return &kms.GenerateDataKeyResponse{KeyId: new(k.ARN()), Plaintext: plain, CiphertextBlob: blob}, nil
+}
+
+func (a *API) generateDataKeyWithoutPlaintext(c *action.Call, in *kms.GenerateDataKeyWithoutPlaintextRequest) (*kms.GenerateDataKeyWithoutPlaintextResponse, error) {
+	k, _, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
+	if err != nil {
+		return nil, err
+	}
+	return &kms.GenerateDataKeyWithoutPlaintextResponse{KeyId: new(k.ARN()), CiphertextBlob: blob}, nil
+}
+
+func (a *API) generateRandom(_ *action.Call, in *kms.GenerateRandomRequest) (*kms.GenerateRandomResponse, error) {
+	if err := checkRecipient(in.Recipient); err != nil {
+		return nil, err
+	}
+	switch {
+	case in.CustomKeyStoreId != nil:
+		return nil, apierr.New("UnsupportedOperationException", "Custom key stores are not supported.")
+	case in.NumberOfBytes == nil:
+		return nil, invalid("NumberOfBytes is required.")
+	}
+	plain := make([]byte, *in.NumberOfBytes)
+	_, _ = rand.Read(plain)
+	return &kms.GenerateRandomResponse{Plaintext: plain}, nil
+}

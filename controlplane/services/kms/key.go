@@ -1,0 +1,280 @@
+package kms
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The limits on keys (AWS KMS developer guide, "Quotas").
+const (
+	maxKeys      = 100_000 // of an account in a region
+	maxOnDemand  = 25      // rotations of a key
+	firstWindow  = 30      // days until a deletion, unless the caller says another number from 7 on
+	defaultCycle = 365     // days between rotations, unless the caller says another number from 90 to 2560
+)
+
+func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKeyResponse, error) {
+	if err := unsupported(in); err != nil {
+		return nil, err
+	}
+	if n := store.KMSKeys.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxKeys {
+		return nil, apierr.New("LimitExceededException", "You have %d keys in this region, which is the most that an account may have.", n)
+	}
+	row := model.KMSKey{Owned: model.Owned{Account: c.Account, Region: c.Region}, Description: val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
+	if in.Policy != nil {
+		if err := checkPolicy(*in.Policy); err != nil {
+			return nil, err
+		}
+		row.Policy = *in.Policy
+	}
+	var err error
+	if row.Tags, err = withTags(nil, in.Tags); err != nil {
+		return nil, err
+	}
+	k, err := envelope.NewKey(c.Tx, a.keys, row)
+	if err != nil {
+		return nil, unsealed(err)
+	}
+	return &kms.CreateKeyResponse{KeyMetadata: metadata(k)}, nil
+}
+
+// unsupported refuses all keys but symmetric ones of the cloud's own making.
+func unsupported(in *kms.CreateKeyRequest) error {
+	spec := cmp.Or(val(in.KeySpec), val(in.CustomerMasterKeySpec), kms.KeySpecSYMMETRICDEFAULT)
+	no := func(format string, args ...any) error {
+		return apierr.New("UnsupportedOperationException", format, args...)
+	}
+	switch {
+	case in.KeySpec != nil && in.CustomerMasterKeySpec != nil:
+		return invalid("You cannot specify KeySpec and CustomerMasterKeySpec in the same request. CustomerMasterKeySpec is deprecated.")
+	case spec != kms.KeySpecSYMMETRICDEFAULT:
+		return no("KeySpec %s is not supported in this region. It can be %s.", spec, kms.KeySpecSYMMETRICDEFAULT)
+	case in.KeyUsage != nil && *in.KeyUsage != kms.KeyUsageTypeENCRYPTDECRYPT:
+		return invalid("KeyUsage %s is not compatible with KeySpec %s", *in.KeyUsage, spec)
+	case in.Origin != nil && *in.Origin != kms.OriginTypeAWSKMS, in.CustomKeyStoreId != nil, in.XksKeyId != nil:
+		return no("Keys of another origin than %s are not supported.", kms.OriginTypeAWSKMS)
+	case val(in.MultiRegion):
+		return no("Multi-Region keys are not supported: create a key in each region.")
+	}
+	return nil
+}
+
+// unsealed says what a caller is to know of a server that cannot seal keys; its operator gets the cause.
+func unsealed(err error) error {
+	if apierr.From(err).Status < 500 {
+		return err
+	}
+	return apierr.WithStatus(500, "DependencyTimeoutException", "The keys of this cloud cannot be reached at the moment. Its operator's log says why.").Because(err.Error())
+}
+
+func state(k *model.KMSKey) string {
+	switch {
+	case !k.Deletion.IsZero():
+		return kms.KeyStatePendingDeletion
+	case k.Disabled:
+		return kms.KeyStateDisabled
+	}
+	return kms.KeyStateEnabled
+}
+
+func metadata(k *model.KMSKey) *kms.KeyMetadata {
+	out := &kms.KeyMetadata{
+		AWSAccountId: &k.Account, KeyId: &k.ID, Arn: new(k.ARN()), CreationDate: &k.Created, Enabled: new(envelope.Usable(k) == nil), Description: &k.Description,
+		KeyUsage: new(kms.KeyUsageTypeENCRYPTDECRYPT), KeyState: new(state(k)), Origin: new(kms.OriginTypeAWSKMS), KeyManager: new(kms.KeyManagerTypeCUSTOMER),
+		CustomerMasterKeySpec: new(kms.KeySpecSYMMETRICDEFAULT), KeySpec: new(kms.KeySpecSYMMETRICDEFAULT),
+		EncryptionAlgorithms: []string{kms.EncryptionAlgorithmSpecSYMMETRICDEFAULT}, MultiRegion: new(false),
+	}
+	if k.Managed {
+		out.KeyManager = new(kms.KeyManagerTypeAWS)
+	}
+	if !k.Deletion.IsZero() {
+		out.DeletionDate = &k.Deletion
+	}
+	return out
+}
+
+func (a *API) describeKey(c *action.Call, in *kms.DescribeKeyRequest) (*kms.DescribeKeyResponse, error) {
+	k, err := key(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	return &kms.DescribeKeyResponse{KeyMetadata: metadata(k)}, nil
+}
+
+func (a *API) listKeys(c *action.Call, in *kms.ListKeysRequest) (*kms.ListKeysResponse, error) {
+	rows, next, more, err := page(c, "ListKeys", in.Limit, in.Marker, 100, store.KMSKeys.By(c, "owner", store.Key(c.Account, c.Region)), func(k *model.KMSKey) string { return k.ID })
+	if err != nil {
+		return nil, err
+	}
+	out := &kms.ListKeysResponse{Keys: []*kms.KeyListEntry{}, NextMarker: next, Truncated: more}
+	for _, k := range rows {
+		out.Keys = append(out.Keys, &kms.KeyListEntry{KeyId: &k.ID, KeyArn: new(k.ARN())})
+	}
+	return out, nil
+}
+
+func (a *API) updateKeyDescription(c *action.Call, in *kms.UpdateKeyDescriptionRequest) (*kms.UpdateKeyDescriptionResult, error) {
+	k, err := lasting(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	next.Description = val(in.Description)
+	return nil, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) enableKey(c *action.Call, in *kms.EnableKeyRequest) (*kms.EnableKeyResult, error) {
+	return nil, disable(c, in.KeyId, false)
+}
+
+func (a *API) disableKey(c *action.Call, in *kms.DisableKeyRequest) (*kms.DisableKeyResult, error) {
+	return nil, disable(c, in.KeyId, true)
+}
+
+func disable(c *action.Call, said *string, disabled bool) error {
+	k, err := lasting(c, said)
+	if err != nil {
+		return err
+	}
+	next := *k
+	next.Disabled = disabled
+	return store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) scheduleKeyDeletion(c *action.Call, in *kms.ScheduleKeyDeletionRequest) (*kms.ScheduleKeyDeletionResponse, error) {
+	days := int64(firstWindow)
+	if in.PendingWindowInDays != nil {
+		days = *in.PendingWindowInDays
+	}
+	if days < 7 || days > 30 {
+		return nil, invalid("PendingWindowInDays is %d: a number from 7 to 30 is wanted.", days)
+	}
+	k, err := lasting(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	next.Disabled, next.Window = true, int(days) // it is disabled if the deletion is cancelled
+	next.Deletion = c.Now().AddDate(0, 0, int(days))
+	return &kms.ScheduleKeyDeletionResponse{
+		KeyId: new(k.ARN()), DeletionDate: &next.Deletion, KeyState: new(state(&next)), PendingWindowInDays: &days,
+	}, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) cancelKeyDeletion(c *action.Call, in *kms.CancelKeyDeletionRequest) (*kms.CancelKeyDeletionResponse, error) {
+	k, err := own(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	if k.Deletion.IsZero() {
+		return nil, apierr.New("KMSInvalidStateException", "%s is not pending deletion.", k.ARN())
+	}
+	next := *k
+	next.Deletion, next.Window = time.Time{}, 0
+	return &kms.CancelKeyDeletionResponse{KeyId: new(k.ARN())}, store.KMSKeys.Put(c.Tx, &next)
+}
+
+// changeable returns a key whose rotation can be changed.
+func changeable(c *action.Call, said *string) (*model.KMSKey, error) {
+	k, err := lasting(c, said)
+	if err == nil {
+		err = envelope.Usable(k)
+	}
+	return k, err
+}
+
+func (a *API) enableKeyRotation(c *action.Call, in *kms.EnableKeyRotationRequest) (*kms.EnableKeyRotationResult, error) {
+	days := int64(defaultCycle)
+	if in.RotationPeriodInDays != nil {
+		days = *in.RotationPeriodInDays
+	}
+	if days < 90 || days > 2560 {
+		return nil, invalid("RotationPeriodInDays is %d: a number from 90 to 2560 is wanted.", days)
+	}
+	k, err := changeable(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	next.RotateDays = int(days)
+	if k.RotateDays == 0 {
+		next.Rotates = c.Now()
+	}
+	return nil, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) disableKeyRotation(c *action.Call, in *kms.DisableKeyRotationRequest) (*kms.DisableKeyRotationResult, error) {
+	k, err := changeable(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	next.RotateDays, next.Rotates = 0, time.Time{}
+	return nil, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) rotateKeyOnDemand(c *action.Call, in *kms.RotateKeyOnDemandRequest) (*kms.RotateKeyOnDemandResponse, error) {
+	k, err := changeable(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	times := 0
+	for _, m := range k.Materials {
+		if m.OnDemand {
+			times++
+		}
+	}
+	if times >= maxOnDemand {
+		return nil, apierr.New("LimitExceededException", "%s was rotated on demand %d times, which is the limit.", k.ARN(), times)
+	}
+	next := *k
+	if err := envelope.Rotate(a.keys, &next, c.Now(), true); err != nil {
+		return nil, unsealed(err)
+	}
+	return &kms.RotateKeyOnDemandResponse{KeyId: &k.ID}, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) getKeyRotationStatus(c *action.Call, in *kms.GetKeyRotationStatusRequest) (*kms.GetKeyRotationStatusResponse, error) {
+	k, err := key(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	out := &kms.GetKeyRotationStatusResponse{KeyId: &k.ID, KeyRotationEnabled: new(k.RotateDays > 0 && k.Deletion.IsZero())}
+	if k.RotateDays > 0 {
+		out.RotationPeriodInDays = new(int64(k.RotateDays))
+		if envelope.Usable(k) == nil {
+			out.NextRotationDate = new(envelope.NextRotation(k))
+		}
+	}
+	return out, nil
+}
+
+func (a *API) listKeyRotations(c *action.Call, in *kms.ListKeyRotationsRequest) (*kms.ListKeyRotationsResponse, error) {
+	k, err := key(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	var all iter.Seq[model.KMSMaterial] = slices.Values(k.Materials[1:])
+	rows, next, more, err := page(c, "ListKeyRotations"+k.ID, in.Limit, in.Marker, 100, all, func(m model.KMSMaterial) string { return m.Made.UTC().Format("20060102150405.000000000") })
+	if err != nil {
+		return nil, err
+	}
+	out := &kms.ListKeyRotationsResponse{Rotations: []*kms.RotationsListEntry{}, NextMarker: next, Truncated: more}
+	for _, m := range rows {
+		kind := kms.RotationTypeAUTOMATIC
+		if m.OnDemand {
+			kind = kms.RotationTypeONDEMAND
+		}
+		out.Rotations = append(out.Rotations, &kms.RotationsListEntry{KeyId: &k.ID, RotationDate: &m.Made, RotationType: &kind})
+	}
+	return out, nil
+}

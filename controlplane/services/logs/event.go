@@ -1,0 +1,167 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"net/http"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const (
+	maxEvents = 10_000  // of a request or an answer
+	maxBytes  = 1 << 20 // of an answer
+	maxAge    = 14 * 24 * time.Hour
+	maxAhead  = 2 * time.Hour
+	// A page reads events so many at a time, so often at most. One that found nothing by then is empty, and has a token.
+	eventsARead, readsAPage = 1000, 50
+)
+
+func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.PutLogEventsResponse, error) {
+	g, s, err := streamNamed(c, *in.LogStreamName, in.LogGroupName)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(in.LogEvents) > maxEvents:
+		return nil, invalid("A request has %d log events at most.", maxEvents)
+	case !slices.IsSortedFunc(in.LogEvents, func(a, b *logs.InputLogEvent) int { return cmp.Compare(*a.Timestamp, *b.Timestamp) }):
+		return nil, invalid("Log events in a single PutLogEvents request must be in chronological order.")
+	}
+	var (
+		events   []model.LogEvent
+		rejected logs.RejectedLogEventsInfo
+	)
+	now := time.Now()
+	for i, e := range in.LogEvents {
+		switch at := *e.Timestamp; {
+		case at < now.Add(-maxAge).UnixMilli():
+			rejected.TooOldLogEventEndIndex = new(int64(i + 1))
+		case at < g.Oldest(now):
+			rejected.ExpiredLogEventEndIndex = new(int64(i + 1))
+		case at > now.Add(maxAhead).UnixMilli():
+			rejected.TooNewLogEventStartIndex = cmp.Or(rejected.TooNewLogEventStartIndex, new(int64(i)))
+		default:
+			events = append(events, model.LogEvent{At: at, Message: *e.Message})
+		}
+	}
+	if n := len(events); n > 0 && events[n-1].At-events[0].At > (24*time.Hour).Milliseconds() {
+		return nil, invalid("The batch of log events in a single PutLogEvents request cannot span more than 24 hours.")
+	}
+	if len(events) > 0 {
+		err = a.writer.keep(g, s, eventsOf(s, events))
+	}
+	if err != nil {
+		return nil, apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "The events cannot be kept: %s.", err)
+	}
+	out := &logs.PutLogEventsResponse{NextSequenceToken: new(fmt.Sprint(now.UnixMilli()))} // any token is taken, but agents look for one
+	if len(events) < len(in.LogEvents) {
+		out.RejectedLogEventsInfo = &rejected
+	}
+	return out, nil
+}
+
+// token is a direction and the id of the last event that was looked at.
+var token = regexp.MustCompile(`^[fb]/[0-9]{1,60}$`)
+
+func query(g *model.LogGroup, from, to, limit *int64, next *string) (model.LogQuery, error) {
+	q := model.LogQuery{Group: g.ID, From: max(val(from), g.Oldest(time.Now())), To: cmp.Or(val(to), math.MaxInt64), Limit: int(cmp.Or(val(limit), maxEvents))}
+	if next != nil {
+		if !token.MatchString(*next) {
+			return q, errToken
+		}
+		q.Backward, q.Beyond = (*next)[0] == 'b', (*next)[2:]
+	}
+	return q, nil
+}
+
+// read returns a page of the events that match, and the id after which to go on unless that is all.
+func (a *api) read(c *action.Call, q model.LogQuery, match func(model.LogEvent) bool) (out []model.LogEvent, next string, err error) {
+	most, bytes := q.Limit, 0
+	q.Limit = eventsARead
+	for range readsAPage {
+		events, err := a.events.Read(c, q)
+		if err != nil || len(events) == 0 {
+			return out, "", err
+		}
+		for _, e := range events {
+			if match(e) {
+				if bytes += len(e.Message); len(out) == most || len(out) > 0 && bytes > maxBytes {
+					return out, q.Beyond, nil
+				}
+				out = append(out, e)
+			}
+			q.Beyond = e.ID
+		}
+	}
+	return out, q.Beyond, nil
+}
+
+func (a *api) getEvents(c *action.Call, in *logs.GetLogEventsRequest) (*logs.GetLogEventsResponse, error) {
+	g, s, err := streamNamed(c, *in.LogStreamName, in.LogGroupName, in.LogGroupIdentifier)
+	if err != nil {
+		return nil, err
+	}
+	q, err := query(g, in.StartTime, in.EndTime, in.Limit, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	if q.Streams, q.To = []string{s.ID}, q.To-1; in.NextToken == nil { // this action leaves out its end time
+		q.Backward = !val(in.StartFromHead)
+	}
+	events, _, err := a.read(c, q, func(model.LogEvent) bool { return true })
+	if q.Backward {
+		slices.Reverse(events)
+	}
+	first, last := cmp.Or(q.Beyond, "0"), cmp.Or(q.Beyond, "0") // at an end the token stays the same, by which clients know it
+	if len(events) > 0 {
+		first, last = events[0].ID, events[len(events)-1].ID
+	}
+	out := &logs.GetLogEventsResponse{Events: []*logs.OutputLogEvent{}, NextBackwardToken: new("b/" + first), NextForwardToken: new("f/" + last)}
+	for _, e := range events {
+		out.Events = append(out.Events, &logs.OutputLogEvent{Timestamp: &e.At, IngestionTime: &e.Ingested, Message: &e.Message})
+	}
+	return out, err
+}
+
+func (a *api) filterEvents(c *action.Call, in *logs.FilterLogEventsRequest) (*logs.FilterLogEventsResponse, error) {
+	g, err := groupNamed(c, in.LogGroupName, in.LogGroupIdentifier)
+	if err != nil {
+		return nil, err
+	}
+	if len(in.LogStreamNames) > 0 && in.LogStreamNamePrefix != nil {
+		return nil, invalid("Give logStreamNames or logStreamNamePrefix, not both.")
+	}
+	p, err := parsePattern(val(in.FilterPattern))
+	if err != nil {
+		return nil, invalid("Invalid filter pattern: %s.", err)
+	}
+	q, err := query(g, in.StartTime, in.EndTime, in.Limit, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	names := map[string]*string{}
+	for _, s := range streamsOf(c, g, val(in.LogStreamNamePrefix)) {
+		if len(in.LogStreamNames) == 0 || slices.Contains(in.LogStreamNames, s.Name) {
+			names[s.ID], q.Streams = &s.Name, append(q.Streams, s.ID)
+		}
+	}
+	if q.Contains = p.contains; len(q.Streams) > 100 {
+		q.Streams = nil // too many to name: they are sorted out below
+	}
+	events, next, err := a.read(c, q, func(e model.LogEvent) bool { return names[e.Stream] != nil && p.matches(e.Message) })
+	out := &logs.FilterLogEventsResponse{Events: []*logs.FilteredLogEvent{}, SearchedLogStreams: []*logs.SearchedLogStream{}}
+	if next != "" {
+		out.NextToken = new("f/" + next)
+	}
+	for _, e := range events {
+		out.Events = append(out.Events, &logs.FilteredLogEvent{EventId: &e.ID, LogStreamName: names[e.Stream], Timestamp: &e.At, IngestionTime: &e.Ingested, Message: &e.Message})
+	}
+	return out, err
+}

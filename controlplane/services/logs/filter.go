@@ -1,0 +1,213 @@
+package logs
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The limits of a group, as at AWS.
+const maxFilters, maxSubscriptions = 100, 2
+
+var filterName = regexp.MustCompile(`^[^:*\x00-\x1f]{1,512}$`)
+
+// withFilter returns a copy of the group that is to get a filter, after the checks that both kinds share.
+func withFilter(c *action.Call, group *string, name, text string) (*model.LogGroup, error) {
+	g, err := groupNamed(c, group)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := parsePattern(text); err != nil {
+		return nil, invalid("Invalid filter pattern: %s.", err)
+	}
+	if !filterName.MatchString(name) {
+		return nil, invalid("The name of a filter has up to 512 characters, and neither : nor *.")
+	}
+	if !c.Knows(5) {
+		return nil, store.ErrUpgrading
+	}
+	return new(*g), nil
+}
+
+// isName reports whether a text can be part of a metric's name.
+func isName(s string) bool {
+	return s != "" && len(s) <= 255 && !strings.ContainsFunc(s, unicode.IsControl)
+}
+
+func putMetricFilter(c *action.Call, in *logs.PutMetricFilterRequest) (*logs.PutMetricFilterResult, error) {
+	g, err := withFilter(c, in.LogGroupName, *in.FilterName, *in.FilterPattern)
+	if err != nil {
+		return nil, err
+	}
+	if len(in.MetricTransformations) != 1 {
+		return nil, invalid("A metric filter has one transformation.")
+	}
+	t := in.MetricTransformations[0]
+	f := model.MetricFilter{
+		Name: *in.FilterName, Pattern: *in.FilterPattern, Created: c.Now(), Metric: model.Metric{Namespace: val(t.MetricNamespace), Name: val(t.MetricName)},
+		Value: val(t.MetricValue), Unit: val(t.Unit), Default: val(t.DefaultValue), HasDefault: t.DefaultValue != nil,
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.Dimensions)) {
+		if from := t.Dimensions[name]; !isName(name) || !isName(from) || from[0] != '$' {
+			return nil, invalid("A dimension has a name, and a field such as $.host or $host as its value.")
+		}
+		f.Metric.Dimensions = append(f.Metric.Dimensions, model.Dimension{Name: name, Value: t.Dimensions[name]})
+	}
+	g.Filters = append(slices.DeleteFunc(slices.Clone(g.Filters), func(o model.MetricFilter) bool { return o.Name == f.Name }), f)
+	switch _, isNumber := number(f.Value); {
+	case !isName(f.Metric.Namespace) || !isName(f.Metric.Name) || strings.HasPrefix(f.Metric.Namespace, "AWS/"):
+		return nil, invalid("A metric needs a name, and a namespace that does not begin with AWS/.")
+	case !isNumber && (!isName(f.Value) || f.Value[0] != '$'), !inRange(f.Default):
+		return nil, invalid("A metric's value is a number, or a field such as $.size or $size.")
+	case len(t.Dimensions) > 3 || len(t.Dimensions) > 0 && f.HasDefault:
+		return nil, invalid("A metric has up to 3 dimensions, and with any of them no default value.")
+	case len(g.Filters) > maxFilters:
+		return nil, apierr.New("LimitExceededException", "A log group has %d metric filters at most.", maxFilters)
+	}
+	return nil, store.LogGroups.Put(c.Tx, g)
+}
+
+func deleteMetricFilter(c *action.Call, in *logs.DeleteMetricFilterRequest) (*logs.DeleteMetricFilterResult, error) {
+	g, err := groupNamed(c, in.LogGroupName)
+	if err != nil {
+		return nil, err
+	}
+	next := *g
+	if next.Filters = slices.DeleteFunc(slices.Clone(g.Filters), func(f model.MetricFilter) bool { return f.Name == *in.FilterName }); len(next.Filters) == len(g.Filters) {
+		return nil, apierr.New("ResourceNotFoundException", "The specified metric filter does not exist.")
+	}
+	return nil, store.LogGroups.Put(c.Tx, &next)
+}
+
+func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest) (*logs.DescribeMetricFiltersResponse, error) {
+	groups := store.LogGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	if in.LogGroupName != nil {
+		g, err := groupNamed(c, in.LogGroupName)
+		if err != nil {
+			return nil, err
+		}
+		groups = slices.Values([]*model.LogGroup{g})
+	}
+	var all []*logs.MetricFilter
+	for g := range groups {
+		for _, f := range g.Filters {
+			m := f.Metric
+			if strings.HasPrefix(f.Name, val(in.FilterNamePrefix)) && cmp.Or(val(in.MetricName), m.Name) == m.Name && cmp.Or(val(in.MetricNamespace), m.Namespace) == m.Namespace {
+				all = append(all, toMetricFilter(g, f))
+			}
+		}
+	}
+	key := func(f *logs.MetricFilter) string { return store.Key(*f.FilterName, *f.LogGroupName) }
+	slices.SortFunc(all, func(a, b *logs.MetricFilter) int { return strings.Compare(key(a), key(b)) })
+	rows, next, err := page(store.Key(c.Account, c.Region, "filters"), in.Limit, in.NextToken, slices.Values(all), key, func(*logs.MetricFilter) bool { return true })
+	return &logs.DescribeMetricFiltersResponse{MetricFilters: append([]*logs.MetricFilter{}, rows...), NextToken: next}, err
+}
+
+func toMetricFilter(g *model.LogGroup, f model.MetricFilter) *logs.MetricFilter {
+	t := &logs.MetricTransformation{MetricName: &f.Metric.Name, MetricNamespace: &f.Metric.Namespace, MetricValue: &f.Value}
+	if f.Unit != "" {
+		t.Unit = &f.Unit
+	}
+	if f.HasDefault {
+		t.DefaultValue = &f.Default
+	}
+	for n, d := range f.Metric.Dimensions {
+		if n == 0 {
+			t.Dimensions = map[string]string{}
+		}
+		t.Dimensions[d.Name] = d.Value
+	}
+	return &logs.MetricFilter{FilterName: &f.Name, FilterPattern: &f.Pattern, LogGroupName: &g.Name, CreationTime: new(f.Created.UnixMilli()), MetricTransformations: []*logs.MetricTransformation{t}}
+}
+
+func testMetricFilter(_ *action.Call, in *logs.TestMetricFilterRequest) (*logs.TestMetricFilterResponse, error) {
+	p, err := parsePattern(*in.FilterPattern)
+	if err != nil {
+		return nil, invalid("Invalid filter pattern: %s.", err)
+	}
+	if len(in.LogEventMessages) > 50 {
+		return nil, invalid("A test has 50 messages at most.")
+	}
+	out := &logs.TestMetricFilterResponse{Matches: []*logs.MetricFilterMatchRecord{}}
+	for n, message := range in.LogEventMessages {
+		if p.matches(message) {
+			match := &logs.MetricFilterMatchRecord{EventNumber: new(int64(n + 1)), EventMessage: &message, ExtractedValues: map[string]string{}}
+			if p.fields != nil {
+				match.ExtractedValues = p.fields(message)
+			}
+			out.Matches = append(out.Matches, match)
+		}
+	}
+	return out, nil
+}
+
+// subscriptionsOf returns a group's. It has none as long as the key is missing that sealed them.
+func subscriptionsOf(g *model.LogGroup) (out []model.LogSubscription) {
+	_ = json.Unmarshal(g.Subscriptions, &out)
+	return out
+}
+
+// setSubscription writes a group without the subscription of a name, and with others.
+func setSubscription(c *action.Call, g *model.LogGroup, name string, add ...model.LogSubscription) (err error) {
+	all := append(slices.DeleteFunc(subscriptionsOf(g), func(s model.LogSubscription) bool { return s.Name == name }), add...)
+	if len(all) > maxSubscriptions {
+		return apierr.New("LimitExceededException", "A log group has %d subscription filters at most.", maxSubscriptions)
+	}
+	slices.SortFunc(all, func(a, b model.LogSubscription) int { return strings.Compare(a.Name, b.Name) })
+	next := *g
+	if next.Subscriptions, err = json.Marshal(all); err != nil {
+		return err
+	}
+	return store.LogGroups.Put(c.Tx, &next)
+}
+
+func putSubscriptionFilter(c *action.Call, in *logs.PutSubscriptionFilterRequest) (*logs.PutSubscriptionFilterResult, error) {
+	g, err := withFilter(c, in.LogGroupName, *in.FilterName, *in.FilterPattern)
+	if err != nil {
+		return nil, err
+	}
+	if eventbus.CheckWebhook(*in.DestinationArn) != nil || len(*in.DestinationArn)+len(val(in.RoleArn)) > 4096 {
+		return nil, invalid("The destination is a webhook: https://HOST/PATH, or arn:aws:mica:::webhook/https://HOST/PATH.")
+	}
+	return nil, setSubscription(c, g, *in.FilterName, model.LogSubscription{Name: *in.FilterName, Pattern: *in.FilterPattern, Destination: *in.DestinationArn, Role: val(in.RoleArn), Created: c.Now()})
+}
+
+func deleteSubscriptionFilter(c *action.Call, in *logs.DeleteSubscriptionFilterRequest) (*logs.DeleteSubscriptionFilterResult, error) {
+	g, err := groupNamed(c, in.LogGroupName)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(subscriptionsOf(g), func(s model.LogSubscription) bool { return s.Name == *in.FilterName }) {
+		return nil, apierr.New("ResourceNotFoundException", "The specified subscription filter does not exist.")
+	}
+	return nil, setSubscription(c, g, *in.FilterName)
+}
+
+func describeSubscriptionFilters(c *action.Call, in *logs.DescribeSubscriptionFiltersRequest) (*logs.DescribeSubscriptionFiltersResponse, error) {
+	g, err := groupNamed(c, in.LogGroupName)
+	if err != nil {
+		return nil, err
+	}
+	rows, next, err := page(store.Key(g.ID, "subscriptions"), in.Limit, in.NextToken, slices.Values(subscriptionsOf(g)), func(s model.LogSubscription) string { return s.Name },
+		func(s model.LogSubscription) bool { return strings.HasPrefix(s.Name, val(in.FilterNamePrefix)) })
+	out := &logs.DescribeSubscriptionFiltersResponse{SubscriptionFilters: []*logs.SubscriptionFilter{}, NextToken: next}
+	for _, s := range rows {
+		x := &logs.SubscriptionFilter{FilterName: &s.Name, LogGroupName: &g.Name, FilterPattern: &s.Pattern, DestinationArn: &s.Destination, Distribution: new("ByLogStream"), CreationTime: new(s.Created.UnixMilli())}
+		if s.Role != "" {
+			x.RoleArn = &s.Role
+		}
+		out.SubscriptionFilters = append(out.SubscriptionFilters, x)
+	}
+	return out, err
+}

@@ -1,0 +1,215 @@
+package logs
+
+import (
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The limits: of an account in a region, and of a group.
+const (
+	maxGroups  = 5000
+	maxStreams = 50_000
+	maxTags    = 50
+)
+
+var (
+	groupName  = regexp.MustCompile(`^[-._/#A-Za-z0-9]{1,512}$`)
+	streamName = regexp.MustCompile(`^[^:*\x00-\x1f]{1,512}$`)
+	retentions = []int64{1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653}
+)
+
+// groupNamed returns the caller's group by the first of some names or ARNs that is given.
+func groupNamed(c *action.Call, names ...*string) (*model.LogGroup, error) {
+	if g := store.LogGroups.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, val(cmp.Or(names...))))); g != nil {
+		return g, nil
+	}
+	return nil, apierr.New("ResourceNotFoundException", "The specified log group does not exist.")
+}
+
+func streamNamed(c *action.Call, name string, group ...*string) (*model.LogGroup, *model.LogStream, error) {
+	g, err := groupNamed(c, group...)
+	if err != nil {
+		return nil, nil, err
+	}
+	if s := store.LogStreams.First(c, "name", store.Key(g.ID, name)); s != nil {
+		return g, s, nil
+	}
+	return nil, nil, apierr.New("ResourceNotFoundException", "The specified log stream does not exist.")
+}
+
+func createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs.CreateLogGroupResult, error) {
+	switch g, _ := groupNamed(c, in.LogGroupName); {
+	case !groupName.MatchString(*in.LogGroupName):
+		return nil, invalid("The name of a log group has up to 512 letters, digits and characters of - . _ / #.")
+	case g != nil:
+		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log group already exists")
+	case val(in.KmsKeyId) != "", cmp.Or(val(in.LogGroupClass), "STANDARD") != "STANDARD":
+		return nil, invalid("Log groups are of the class STANDARD here, and are not encrypted: leave out logGroupClass and kmsKeyId.")
+	case store.LogGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
+		return nil, apierr.New("LimitExceededException", "The account has %d log groups, which is the most that it may have.", maxGroups)
+	}
+	return nil, putGroup(c, &model.LogGroup{ID: rand.Text(), Owned: owner(c), Name: *in.LogGroupName, Created: c.Now(), Tags: in.Tags})
+}
+
+func putGroup(c *action.Call, g *model.LogGroup) error {
+	if len(g.Tags) > maxTags {
+		return apierr.New("TooManyTagsException", "A log group has %d tags at most.", maxTags)
+	}
+	return store.LogGroups.Put(c.Tx, g)
+}
+
+func changeGroup(c *action.Call, name *string, change func(*model.LogGroup)) error {
+	g, err := groupNamed(c, name)
+	if err != nil {
+		return err
+	}
+	next := *g
+	next.Tags = g.Tags.Clone()
+	change(&next)
+	return putGroup(c, &next)
+}
+
+func putRetention(c *action.Call, in *logs.PutRetentionPolicyRequest) (*logs.PutRetentionPolicyResult, error) {
+	if !slices.Contains(retentions, *in.RetentionInDays) {
+		return nil, invalid("Invalid retention value. Valid values are: %v", retentions)
+	}
+	return nil, changeGroup(c, in.LogGroupName, func(g *model.LogGroup) { g.Days = int(*in.RetentionInDays) })
+}
+
+func deleteRetention(c *action.Call, in *logs.DeleteRetentionPolicyRequest) (*logs.DeleteRetentionPolicyResult, error) {
+	return nil, changeGroup(c, in.LogGroupName, func(g *model.LogGroup) { g.Days = 0 })
+}
+
+func tag(c *action.Call, in *logs.TagResourceRequest) (*logs.TagResourceResult, error) {
+	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) { maps.Copy(g.Tags, in.Tags) })
+}
+
+func untag(c *action.Call, in *logs.UntagResourceRequest) (*logs.UntagResourceResult, error) {
+	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) {
+		maps.DeleteFunc(g.Tags, func(k, _ string) bool { return slices.Contains(in.TagKeys, k) })
+	})
+}
+
+func listTags(c *action.Call, in *logs.ListTagsForResourceRequest) (*logs.ListTagsForResourceResponse, error) {
+	g, err := groupNamed(c, in.ResourceArn)
+	if err != nil {
+		return nil, err
+	}
+	return &logs.ListTagsForResourceResponse{Tags: g.Tags.Clone()}, nil
+}
+
+// streamsOf returns those of a group whose names begin with a text, by name.
+func streamsOf(c *action.Call, g *model.LogGroup, prefix string) []*model.LogStream {
+	return slices.Collect(store.LogStreams.Prefix(c, "name", store.Key(g.ID, prefix)))
+}
+
+func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLogGroupResult, error) {
+	g, err := groupNamed(c, in.LogGroupName)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range streamsOf(c, g, "") {
+		if err := store.LogStreams.Delete(c.Tx, s.ID); err != nil {
+			return nil, err
+		}
+	}
+	return nil, store.LogGroups.Delete(c.Tx, g.ID)
+}
+
+func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) (*logs.DescribeLogGroupsResponse, error) {
+	prefix := store.Key(c.Account, c.Region, val(in.LogGroupNamePrefix))
+	rows, next, err := page(prefix, in.Limit, in.NextToken, store.LogGroups.Prefix(c, "name", prefix), func(g *model.LogGroup) string { return g.Name },
+		func(g *model.LogGroup) bool { return strings.Contains(g.Name, val(in.LogGroupNamePattern)) })
+	out := &logs.DescribeLogGroupsResponse{LogGroups: []*logs.LogGroup{}, NextToken: next}
+	for _, g := range rows {
+		x := &logs.LogGroup{
+			LogGroupName: &g.Name, CreationTime: new(g.Created.UnixMilli()), Arn: new(g.ARN() + ":*"), LogGroupArn: new(g.ARN()),
+			LogGroupClass: new("STANDARD"), MetricFilterCount: new(int64(len(g.Filters))), StoredBytes: new(int64),
+		}
+		if g.Days > 0 {
+			x.RetentionInDays = new(int64(g.Days))
+		}
+		extents, err := a.events.Extents(c, g.ID)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range extents {
+			*x.StoredBytes += e.Bytes
+		}
+		out.LogGroups = append(out.LogGroups, x)
+	}
+	return out, err
+}
+
+func createStream(c *action.Call, in *logs.CreateLogStreamRequest) (*logs.CreateLogStreamResult, error) {
+	switch g, err := groupNamed(c, in.LogGroupName); {
+	case err != nil:
+		return nil, err
+	case !streamName.MatchString(*in.LogStreamName):
+		return nil, invalid("The name of a log stream has up to 512 characters, and neither : nor *.")
+	case store.LogStreams.Has(c, "name", store.Key(g.ID, *in.LogStreamName)):
+		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log stream already exists")
+	case store.LogStreams.Count(c, "name", store.Key(g.ID, "")) >= maxStreams:
+		return nil, apierr.New("LimitExceededException", "The group has %d streams, which is the most that it may have. Delete old ones.", maxStreams)
+	default:
+		return nil, store.LogStreams.Put(c.Tx, &model.LogStream{ID: rand.Text(), Group: g.ID, Name: *in.LogStreamName, Created: c.Now()})
+	}
+}
+
+func deleteStream(c *action.Call, in *logs.DeleteLogStreamRequest) (*logs.DeleteLogStreamResult, error) {
+	_, s, err := streamNamed(c, *in.LogStreamName, in.LogGroupName)
+	if err != nil {
+		return nil, err
+	}
+	return nil, store.LogStreams.Delete(c.Tx, s.ID)
+}
+
+func (a *api) describeStreams(c *action.Call, in *logs.DescribeLogStreamsRequest) (*logs.DescribeLogStreamsResponse, error) {
+	g, err := groupNamed(c, in.LogGroupName, in.LogGroupIdentifier)
+	if err != nil {
+		return nil, err
+	}
+	byTime := val(in.OrderBy) == "LastEventTime"
+	if byTime && in.LogStreamNamePrefix != nil {
+		return nil, invalid("Cannot order by LastEventTime with a logStreamNamePrefix.")
+	}
+	extents, err := a.events.Extents(c, g.ID)
+	if err != nil {
+		return nil, err
+	}
+	all, keys := streamsOf(c, g, val(in.LogStreamNamePrefix)), map[string]string{}
+	for _, s := range all {
+		key := []byte(s.Name + "\x00")
+		if byTime {
+			key = fmt.Appendf(nil, "%013d%s", extents[s.ID].Last, key)
+		}
+		for i := range key {
+			if val(in.Descending) {
+				key[i] = ^key[i]
+			}
+		}
+		keys[s.ID] = string(key)
+	}
+	slices.SortFunc(all, func(a, b *model.LogStream) int { return strings.Compare(keys[a.ID], keys[b.ID]) })
+	rows, next, err := page(g.ID, in.Limit, in.NextToken, slices.Values(all), func(s *model.LogStream) string { return keys[s.ID] }, func(*model.LogStream) bool { return true })
+	out := &logs.DescribeLogStreamsResponse{LogStreams: []*logs.LogStream{}, NextToken: next}
+	for _, s := range rows {
+		x := &logs.LogStream{LogStreamName: &s.Name, CreationTime: new(s.Created.UnixMilli()), Arn: new(g.ARN() + ":log-stream:" + s.Name), StoredBytes: new(int64)}
+		if e, ok := extents[s.ID]; ok {
+			x.FirstEventTimestamp, x.LastEventTimestamp, x.LastIngestionTime, x.UploadSequenceToken = &e.First, &e.Last, &e.Ingested, new(fmt.Sprint(e.Ingested))
+		}
+		out.LogStreams = append(out.LogStreams, x)
+	}
+	return out, err
+}

@@ -1,0 +1,140 @@
+// Package logs has the actions of CloudWatch Logs. Groups and streams are rows; events are kept apart from the state.
+package logs
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"iter"
+	"math"
+	"reflect"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Events keeps log events.
+type Events interface {
+	// Put returns when events, which are in the order of their times, are on disk.
+	Put(events []model.LogEvent) error
+	// Read returns none only if there are no more.
+	Read(ctx context.Context, q model.LogQuery) ([]model.LogEvent, error)
+	// Extents returns what the streams of a group have, by their IDs.
+	Extents(ctx context.Context, group string) (map[string]model.LogExtent, error)
+}
+
+type api struct {
+	events Events
+	writer *Writer
+}
+
+// noEvents is for registries that are only listed or tested.
+type noEvents struct{}
+
+// Put implements Events.
+func (noEvents) Put([]model.LogEvent) error { return errors.New("this server keeps no log events") }
+
+// Read implements Events.
+func (noEvents) Read(context.Context, model.LogQuery) ([]model.LogEvent, error) { return nil, nil }
+
+// Extents implements Events.
+func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, error) { return nil, nil }
+
+// Register adds the actions to a registry. Without a writer, no events are accepted.
+func Register(r *wire.Registry[*action.Call], w *Writer) {
+	r.Add(logs.Service)
+	w = cmp.Or(w, &Writer{Events: noEvents{}})
+	a := &api{w.Events, w}
+	reads := func(name string) wire.Spec { return wire.Spec{Service: "logs", Name: name, Resource: "log-group"} }
+	writes := func(name string) wire.Spec { s := reads(name); s.Mutates = true; return s }
+	wire.Handle(r, writes("CreateLogGroup"), createGroup)
+	wire.Handle(r, reads("DescribeLogGroups"), a.describeGroups)
+	wire.Handle(r, writes("DeleteLogGroup"), deleteGroup)
+	wire.Handle(r, writes("PutRetentionPolicy"), putRetention)
+	wire.Handle(r, writes("DeleteRetentionPolicy"), deleteRetention)
+	wire.Handle(r, writes("TagResource"), tag)
+	wire.Handle(r, writes("UntagResource"), untag)
+	wire.Handle(r, reads("ListTagsForResource"), listTags)
+	wire.Handle(r, writes("CreateLogStream"), createStream)
+	wire.Handle(r, reads("DescribeLogStreams"), a.describeStreams)
+	wire.Handle(r, writes("DeleteLogStream"), deleteStream)
+	wire.Handle(r, reads("PutLogEvents"), a.putEvents) // it only reads the state
+	wire.Handle(r, reads("GetLogEvents"), a.getEvents)
+	wire.Handle(r, reads("FilterLogEvents"), a.filterEvents)
+	wire.Handle(r, writes("PutMetricFilter"), putMetricFilter)
+	wire.Handle(r, reads("DescribeMetricFilters"), describeMetricFilters)
+	wire.Handle(r, writes("DeleteMetricFilter"), deleteMetricFilter)
+	wire.Handle(r, reads("TestMetricFilter"), testMetricFilter)
+	subscribe := writes("PutSubscriptionFilter")
+	subscribe.Partial = "to webhooks"
+	wire.Handle(r, subscribe, putSubscriptionFilter)
+	wire.Handle(r, reads("DescribeSubscriptionFilters"), describeSubscriptionFilters)
+	wire.Handle(r, writes("DeleteSubscriptionFilter"), deleteSubscriptionFilter)
+	r.ResourcesOf("logs", resources)
+}
+
+// resources names the group or stream of a request. As at AWS a group is asked for as its stream without a name,
+// which the usual ARN in policies, with :* at its end, matches.
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	member := func(name string) string {
+		if f := reflect.ValueOf(in).Elem().FieldByName(name); f.IsValid() && !f.IsNil() {
+			return f.Elem().String()
+		}
+		return ""
+	}
+	name := nameIn(c, cmp.Or(member("LogGroupName"), member("LogGroupIdentifier"), member("ResourceArn")))
+	res := wire.Resource{ARN: (&model.LogGroup{Owned: owner(c), Name: name}).ARN(), Keys: map[string][]string{}}
+	if member("ResourceArn") == "" {
+		res.ARN += ":log-stream:" + member("LogStreamName")
+	}
+	if g, err := groupNamed(c, &name); err == nil {
+		for k, v := range g.Tags {
+			res.Keys["aws:ResourceTag/"+k] = []string{v}
+		}
+	}
+	return []wire.Resource{res}
+}
+
+// Oldest returns the time of the oldest event that a stream keeps, in milliseconds; one that is gone keeps none.
+func Oldest(r store.Reader, stream string, now time.Time) int64 {
+	s := store.LogStreams.Get(r, stream)
+	if s == nil {
+		return math.MaxInt64
+	}
+	return store.LogGroups.Get(r, s.Group).Oldest(now)
+}
+
+func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+
+// nameIn returns the name in the ARN of one of the caller's groups. Anything else is a name itself.
+func nameIn(c *action.Call, identifier string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(identifier, (&model.LogGroup{Owned: owner(c)}).ARN()), ":*")
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("InvalidParameterException", format, args...)
+}
+
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+func page[R any](scope string, limit *int64, token *string, all iter.Seq[R], key func(R) string, match func(R) bool) ([]R, *string, error) {
+	p, err := wire.PageLimits{Min: 1, Max: 50}.Page(scope, 0, cmp.Or(limit, new(int64(50))), token)
+	if err != nil {
+		return nil, nil, errToken
+	}
+	rows, next := wire.Take(p, all, key, match)
+	return rows, next, nil
+}
+
+var errToken = invalid("The specified nextToken is invalid.")

@@ -1,0 +1,205 @@
+package logs
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math"
+	mathrand "math/rand/v2"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Writer keeps events, and passes them through their group's filters.
+type Writer struct {
+	Events  Events
+	Metrics metric.Store
+	// Post sends a document to a webhook, once.
+	Post func(ctx context.Context, webhook string, document []byte) error
+	Log  *slog.Logger
+
+	mu     sync.Mutex
+	queues map[string][][]byte // by subscription; one goroutine sends while there is any
+	unsent map[string]int      // bytes, by account
+}
+
+// maxUnsent bounds what waits in memory for an account's webhooks.
+const maxUnsent = 32 << 20
+
+// eventsOf gives lines, which are in the order of their times, their ids in a stream.
+func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
+	now, batch := time.Now(), mathrand.IntN(1e6)
+	for i := range lines {
+		e := &lines[i]
+		e.ID, e.Group, e.Stream, e.Ingested = fmt.Sprintf("%013d%019d%06d%04d", e.At, now.UnixNano(), batch, i), s.Group, s.ID, now.UnixMilli()
+	}
+	return lines
+}
+
+// Write adds what the cloud itself has to say to a stream, which is made if it is new. Lines have a time and a message, and are
+// in order. It does nothing if the owner has no such group.
+func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error {
+	find := func(r store.Reader) (*model.LogGroup, *model.LogStream) {
+		g := store.LogGroups.First(r, "name", store.Key(owner.Account, owner.Region, group))
+		return g, store.LogStreams.First(r, "name", store.Key(val(g).ID, stream))
+	}
+	g, s := find(db.Stale())
+	if g != nil && s == nil {
+		err := db.Update(ctx, store.Meta{Action: "logs:CreateLogStream"}, func(tx *store.Tx) error {
+			if g, s = find(tx); g == nil || s != nil || store.LogStreams.Count(tx, "name", store.Key(g.ID, "")) >= maxStreams {
+				return nil
+			}
+			s = &model.LogStream{ID: rand.Text(), Group: g.ID, Name: stream, Created: tx.Now()}
+			return store.LogStreams.Put(tx, s)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if g == nil || s == nil {
+		return nil
+	}
+	for some := range slices.Chunk(lines, maxEvents) {
+		if err := w.keep(g, s, eventsOf(s, some)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// keep returns when the events are on disk. What filters make of them may fail without undoing that.
+func (w *Writer) keep(g *model.LogGroup, s *model.LogStream, events []model.LogEvent) error {
+	if err := w.Events.Put(events); err != nil {
+		return err
+	}
+	var series []metric.Series
+	for _, f := range g.Filters {
+		series = append(series, samples(g, f, events)...)
+	}
+	if len(series) > 0 && w.Metrics != nil {
+		if err := w.Metrics.Put(series); err != nil {
+			w.Log.Warn("samples of a metric filter are lost", "account", g.Account, "group", g.Name, "err", err)
+		}
+	}
+	for _, to := range subscriptionsOf(g) {
+		if document := subscribed(g, s, to, events); document != nil && w.Post != nil {
+			w.enqueue(g, to, document)
+		}
+	}
+	return nil
+}
+
+func inRange(n float64) bool { return math.Abs(n) <= 0x1p360 }
+
+func number(text string) (float64, bool) {
+	n, err := strconv.ParseFloat(text, 64)
+	return n, err == nil && inRange(n)
+}
+
+// samples returns one for each event that matches and has the fields that the filter names.
+func samples(g *model.LogGroup, f model.MetricFilter, events []model.LogEvent) (out []metric.Series) {
+	p, err := parsePattern(f.Pattern)
+	if err != nil {
+		return nil // it was checked when it was put
+	}
+	places := map[string]int{}
+	add := func(m model.Metric, at int64, value float64) {
+		key := fmt.Sprintf("%q", m.Dimensions)
+		if _, ok := places[key]; !ok {
+			places[key], out = len(out), append(out, metric.Series{Owner: g.Owned, Metric: m, Unit: cmp.Or(f.Unit, "None")})
+		}
+		out[places[key]].Samples = append(out[places[key]].Samples, metric.One(time.UnixMilli(at), value))
+	}
+	for _, e := range events {
+		if !p.matches(e.Message) {
+			continue
+		}
+		value, ok := number(f.Value)
+		if !ok {
+			text, _ := p.field(e.Message, f.Value)
+			value, ok = number(text)
+		}
+		m := f.Metric
+		m.Dimensions = slices.Clone(m.Dimensions)
+		for n, d := range m.Dimensions {
+			text, found := p.field(e.Message, d.Value)
+			m.Dimensions[n].Value, ok = text, ok && found && isName(text)
+		}
+		if ok {
+			add(m, e.At, value)
+		}
+	}
+	if len(out) == 0 && f.HasDefault {
+		add(f.Metric, events[0].At, f.Default)
+	}
+	return out
+}
+
+// subscribed returns the events that match in the form that CloudWatch Logs sends, not compressed; nil if none does.
+func subscribed(g *model.LogGroup, s *model.LogStream, to model.LogSubscription, events []model.LogEvent) []byte {
+	p, err := parsePattern(to.Pattern)
+	var matches []map[string]any
+	for _, e := range events {
+		if err == nil && p.matches(e.Message) {
+			matches = append(matches, map[string]any{"id": e.ID, "timestamp": e.At, "message": e.Message})
+		}
+	}
+	if matches == nil {
+		return nil
+	}
+	document, _ := json.Marshal(map[string]any{ // of texts and whole numbers
+		"messageType": "DATA_MESSAGE", "owner": g.Account, "logGroup": g.Name, "logStream": s.Name, "subscriptionFilters": []string{to.Name}, "logEvents": matches,
+	})
+	return document
+}
+
+// enqueue has a document sent after those before it. Log events never enter the replicated log, so this is from memory.
+func (w *Writer) enqueue(g *model.LogGroup, to model.LogSubscription, document []byte) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.queues == nil {
+		w.queues, w.unsent = map[string][][]byte{}, map[string]int{}
+	}
+	if w.unsent[g.Account]+len(document) > maxUnsent {
+		w.Log.Warn("events are not sent: the account's webhooks are too far behind", "account", g.Account, "group", g.Name)
+		return
+	}
+	key := store.Key(g.ID, to.Destination)
+	if w.unsent[g.Account] += len(document); len(w.queues[key]) == 0 {
+		go w.send(key, g, to.Destination)
+	}
+	w.queues[key] = append(w.queues[key], document)
+}
+
+// send empties a queue. A document is tried for about a minute.
+func (w *Writer) send(key string, g *model.LogGroup, webhook string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for len(w.queues[key]) > 0 {
+		document := w.queues[key][0]
+		w.mu.Unlock()
+		err := w.Post(context.Background(), webhook, document)
+		for pause := time.Second; err != nil && !errors.Is(err, eventbus.ErrFinal) && pause < time.Minute; pause *= 2 {
+			time.Sleep(pause)
+			err = w.Post(context.Background(), webhook, document)
+		}
+		if err != nil {
+			w.Log.Warn("events are not sent to a subscription", "account", g.Account, "group", g.Name, "err", err)
+		}
+		w.mu.Lock()
+		w.queues[key][0] = nil
+		w.queues[key], w.unsent[g.Account] = w.queues[key][1:], w.unsent[g.Account]-len(document)
+	}
+	delete(w.queues, key)
+}

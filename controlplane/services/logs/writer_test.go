@@ -1,0 +1,58 @@
+package logs
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// kept counts events.
+type kept struct {
+	noEvents
+	n int
+}
+
+func (k *kept) Put(events []model.LogEvent) error { k.n += len(events); return nil }
+
+// TestASlowWebhook gets documents in order once it is back, and keeps no event from the group.
+func TestASlowWebhook(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		db, owner, events := store.NewMemory(), model.Owned{Account: "1", Region: "r"}, new(kept)
+		subscriptions, _ := json.Marshal([]model.LogSubscription{{Name: "errors", Pattern: "ERROR", Destination: "https://example.org"}})
+		if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+			return store.LogGroups.Put(tx, &model.LogGroup{ID: "g", Owned: owner, Name: "web", Subscriptions: subscriptions})
+		}); err != nil {
+			t.Fatal(err)
+		}
+		back, got := time.Now().Add(20*time.Second), make(chan string, 10)
+		w := &Writer{Events: events, Log: slog.New(slog.DiscardHandler), Post: func(_ context.Context, _ string, document []byte) error {
+			if time.Now().Before(back) {
+				return errors.New("away")
+			}
+			got <- string(document)
+			return nil
+		}}
+		for n, group := range []string{"web", "none", "web"} {
+			if err := w.Write(t.Context(), db, owner, group, "one", []model.LogEvent{{Message: fmt.Sprint("ERROR ", n)}, {Message: "fine"}}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if events.n != 4 {
+			t.Errorf("%d events are kept", events.n)
+		}
+		for _, want := range []string{"ERROR 0", "ERROR 2"} {
+			if document := <-got; !strings.Contains(document, want) || strings.Contains(document, "fine") {
+				t.Errorf("got %s, want %s", document, want)
+			}
+		}
+	})
+}

@@ -1,0 +1,118 @@
+// Package servicequotas has the actions of Service Quotas: what an account may have, and its
+// requests for more, which the operator answers.
+package servicequotas
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// API answers the actions.
+type API struct{ limits *quota.Limits }
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call], limits *quota.Limits) {
+	r.Add(servicequotas.Service)
+	a := &API{limits}
+	const of, request = "quota", "quota-request"
+	spec := func(name, resource string) wire.Spec {
+		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource}
+	}
+	changes := func(name, resource string) wire.Spec {
+		s := spec(name, resource)
+		s.Mutates = true
+		return s
+	}
+	wire.Handle(r, spec("ListServices", of), a.listServices)
+	wire.Handle(r, spec("ListServiceQuotas", of), a.listServiceQuotas)
+	wire.Handle(r, spec("GetServiceQuota", of), a.getServiceQuota)
+	wire.Handle(r, spec("ListAWSDefaultServiceQuotas", of), a.listDefaults)
+	wire.Handle(r, spec("GetAWSDefaultServiceQuota", of), a.getDefault)
+	wire.Handle(r, changes("RequestServiceQuotaIncrease", request), a.requestIncrease)
+	wire.Handle(r, spec("GetRequestedServiceQuotaChange", request), a.getRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistory", request), a.listRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistoryByQuota", request), a.listRequestedByQuota)
+	wire.Handle(r, changes("TagResource", of), a.tag)
+	wire.Handle(r, changes("UntagResource", of), a.untag)
+	wire.Handle(r, spec("ListTagsForResource", of), a.listTags)
+	a.registerResources(r)
+}
+
+// serviceNames are the services that have quotas, as Service Quotas names them.
+var serviceNames = map[string]string{
+	"ebs": "Amazon Elastic Block Store (Amazon EBS)",
+	"ec2": "Amazon Elastic Compute Cloud (Amazon EC2)",
+	"vpc": "Amazon Virtual Private Cloud (Amazon VPC)",
+}
+
+func noSuch(format string, args ...any) error {
+	return apierr.New("NoSuchResourceException", format, args...)
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("IllegalArgumentException", format, args...)
+}
+
+// of returns the quotas of a service, in the order of their codes.
+func (a *API) of(service string) ([]*quota.Quota, error) {
+	var out []*quota.Quota
+	for i := range a.limits.All {
+		if q := &a.limits.All[i]; q.Service() == service {
+			out = append(out, q)
+		}
+	}
+	if len(out) == 0 {
+		return nil, noSuch("The request failed because the specified service does not exist: %s. ListServices has those that do.", clip(service))
+	}
+	slices.SortFunc(out, func(x, y *quota.Quota) int { return strings.Compare(x.Code(), y.Code()) })
+	return out, nil
+}
+
+// find returns the quota of a service's and its own code.
+func (a *API) find(service, code string) (*quota.Quota, error) {
+	all, err := a.of(service)
+	if err != nil {
+		return nil, err
+	}
+	for _, q := range all {
+		if q.Code() == code {
+			return q, nil
+		}
+	}
+	return nil, noSuch("The request failed because the specified service quota does not exist: %s.", clip(code))
+}
+
+func arn(c *action.Call, q *quota.Quota) string {
+	return "arn:aws:servicequotas:" + c.Region + ":" + c.Account + ":" + q.Service() + "/" + q.Code()
+}
+
+// show is a quota with a limit, as the service answers.
+func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
+	out := &servicequotas.ServiceQuota{
+		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(arn(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
+		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
+	}
+	return out
+}
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if r := []rune(s); len(r) > 100 {
+		return string(r[:100]) + "..."
+	}
+	return s
+}

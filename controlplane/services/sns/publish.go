@@ -1,0 +1,114 @@
+package sns
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// maxMessage is SNS's limit, with the attributes.
+const maxMessage = 256 << 10
+
+// refusal is what a client gets for an error of package eventbus.
+func refusal(err error) error {
+	if errors.Is(err, eventbus.ErrBacklog) {
+		return apierr.WithStatus(429, "Throttled", "%s.", err)
+	}
+	return err
+}
+
+func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error) {
+	m, size := eventbus.Message{TopicARN: val(cmp.Or(in.TopicArn, in.TargetArn)), Subject: val(in.Subject), Message: *in.Message, MessageAttributes: map[string]eventbus.Attribute{}}, len(*in.Message)
+	for name, a := range in.MessageAttributes {
+		value := cmp.Or(val(val(a).StringValue), base64.StdEncoding.EncodeToString(val(a).BinaryValue))
+		m.MessageAttributes[name], size = eventbus.Attribute{Type: val(val(a).DataType), Value: value}, size+len(name)+len(value)+len(val(val(a).DataType))
+	}
+	switch {
+	case m.TopicARN == "" || in.PhoneNumber != nil:
+		return nil, invalid("TopicArn is needed. Messages go to topics, not to phones.")
+	case m.Message == "" || size > maxMessage:
+		return nil, invalid("A message has 1 to %d bytes, with its attributes.", maxMessage)
+	case utf8.RuneCountInString(m.Subject) > 100 || strings.ContainsFunc(m.Subject, unicode.IsControl):
+		return nil, invalid("Subject is one line of up to 100 characters.")
+	case cmp.Or(in.MessageGroupId, in.MessageDeduplicationId) != nil:
+		return nil, invalid("MessageGroupId and MessageDeduplicationId are for FIFO topics, which are not supported.")
+	}
+	var texts map[string]string
+	if in.MessageStructure != nil {
+		if *in.MessageStructure != "json" || json.Unmarshal([]byte(m.Message), &texts) != nil || texts["default"] == "" {
+			return nil, invalid("Message Structure - json takes an object of texts by protocol, with a default entry.")
+		}
+		m.Message = texts["default"]
+	}
+	if _, err := findTopic(c, m.TopicARN); err != nil {
+		return nil, err
+	}
+	id, err := eventbus.Publish(c.Tx, owner(c), m, texts)
+	return &sns.PublishResponse{MessageId: &id}, refusal(err)
+}
+
+// addAlarmActions lets alarms name a topic, or arn:aws:mica:::webhook/URL.
+func addAlarmActions(to *alarm.Actions) {
+	to.Add("sns", alarm.Action{
+		Check: func(_ store.Reader, a *model.Alarm, arn string) error {
+			if !eventbus.IsTopicOf(a.Owned, arn) {
+				return fmt.Errorf("%.300s is not a topic of this account and region", arn)
+			}
+			return nil
+		},
+		Do: func(_ context.Context, tx *store.Tx, h alarm.Happened) error {
+			subject := fmt.Sprintf("%s: %.60q in %s", h.Alarm.State, h.Alarm.Name, h.Alarm.Region)
+			_, err := eventbus.Publish(tx, h.Alarm.Owned, eventbus.Message{TopicARN: h.ARN, Subject: subject, Message: string(ofAlarm(h))}, nil)
+			return err
+		},
+	})
+	to.Add("mica", alarm.Action{
+		Check: func(r store.Reader, _ *model.Alarm, arn string) error {
+			if !r.Knows(5) {
+				return errors.New("alarms can have webhooks once all servers of this cloud are upgraded")
+			}
+			return eventbus.CheckWebhook(arn)
+		},
+		Do: func(_ context.Context, tx *store.Tx, h alarm.Happened) error {
+			return eventbus.Post(tx, h.Alarm.Owned, h.ARN, ofAlarm(h))
+		},
+	})
+}
+
+// ofAlarm is an alarm's change in the form that CloudWatch publishes, which chat and paging services read.
+func ofAlarm(h alarm.Happened) []byte {
+	a := h.Alarm
+	out := map[string]any{
+		"AlarmName": a.Name, "AlarmDescription": a.Description, "AlarmArn": a.ARN(), "AWSAccountId": a.Account, "Region": a.Region,
+		"NewStateValue": a.State, "NewStateReason": a.Reason, "OldStateValue": h.Was, "StateChangeTime": a.Turned.UTC().Format("2006-01-02T15:04:05.000-0700"),
+	}
+	trigger := map[string]any{"EvaluationPeriods": a.N, "DatapointsToAlarm": a.M, "ComparisonOperator": a.Compare, "Threshold": a.Limit, "TreatMissingData": a.Missing}
+	if len(a.Queries) == 1 && a.Queries[0].Expression == "" {
+		q, dimensions := a.Queries[0], []map[string]string{}
+		for _, d := range q.Metric.Dimensions {
+			dimensions = append(dimensions, map[string]string{"name": d.Name, "value": d.Value})
+		}
+		trigger["Namespace"], trigger["MetricName"], trigger["Dimensions"], trigger["Statistic"], trigger["Period"] = q.Metric.Namespace, q.Metric.Name, dimensions, strings.ToUpper(q.Stat), q.Period
+	}
+	if a.Rule != "" {
+		out["AlarmRule"] = a.Rule
+	} else {
+		out["Trigger"] = trigger
+	}
+	text, _ := json.Marshal(out) // of texts and finite numbers
+	return text
+}

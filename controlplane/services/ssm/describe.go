@@ -1,0 +1,123 @@
+package ssm
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersRequest) (*ssm.DescribeParametersResult, error) {
+	filters := in.ParameterFilters
+	if len(in.Filters) > 0 && len(filters) > 0 {
+		return nil, invalid("You can use either Filters or ParameterFilters in a single request.")
+	}
+	for _, f := range in.Filters { // the older form, which finds beginnings of names
+		option := "Equals"
+		if *f.Key == ssm.ParametersFilterKeyName {
+			option = "BeginsWith"
+		}
+		filters = append(filters, &ssm.ParameterStringFilter{Key: f.Key, Option: &option, Values: f.Values})
+	}
+	match, err := compile(c, filters, "Name", "Type", "KeyId", "Path", "Label", "Tier", "DataType", "tag:")
+	if err != nil {
+		return nil, err
+	}
+	p, err := page(c, "DescribeParameters", 50, in.MaxResults, in.NextToken)
+	if err != nil {
+		return nil, err
+	}
+	found, next := wire.Take(p, rows(c, "", p.After()), func(p *model.Parameter) string { return p.Name },
+		func(p *model.Parameter) bool { return !val(in.Shared) && match(p) != nil })
+	out := &ssm.DescribeParametersResult{Parameters: []*ssm.ParameterMetadata{}, NextToken: next}
+	for _, p := range found {
+		v := store.ParameterVersions.Get(c, versionID(p, p.Newest))
+		out.Parameters = append(out.Parameters, &ssm.ParameterMetadata{
+			Name: &p.Name, ARN: new(arn(p.Account, p.Region, p.Name)), Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By,
+			Description: text(v.Description), AllowedPattern: text(v.Pattern), Version: new(int64(v.Number)), Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
+		})
+	}
+	return out, nil
+}
+
+// filter returns the version of a parameter that a request's filters choose, or nil if they do
+// not match. That is the newest one, unless they ask for a label.
+type filter func(*model.Parameter) *model.ParameterVersion
+
+// compile makes one condition of filters, of which only some keys are known to an action.
+func compile(c *action.Call, filters []*ssm.ParameterStringFilter, known ...string) (filter, error) {
+	var conditions []func(*model.Parameter, *model.ParameterVersion) bool
+	var labels []string
+	for _, f := range filters {
+		key, tag, _ := strings.Cut(*f.Key, ":")
+		if tag != "" {
+			key += ":"
+		}
+		if !slices.Contains(known, key) {
+			return nil, apierr.New("InvalidFilterKey", "The filter key %q is not valid here. Use one of %s.", clip(*f.Key), strings.Join(known, ", "))
+		}
+		if key == "Label" {
+			if labels != nil || len(f.Values) == 0 {
+				return nil, apierr.New("InvalidFilterValue", "The filter Label needs values, and can be there once.")
+			}
+			labels = f.Values
+			continue
+		}
+		same, err := comparison(key, val(f.Option), f.Values)
+		if err != nil {
+			return nil, err
+		}
+		conditions = append(conditions, func(p *model.Parameter, v *model.ParameterVersion) bool {
+			value, ok := map[string]string{"Name": p.Name, "Path": p.Name, "Type": p.Type, "Tier": v.Tier, "DataType": v.DataType}[key]
+			if key == "tag:" {
+				value, ok = p.Tags[tag]
+			}
+			return ok && (len(f.Values) == 0 || slices.ContainsFunc(f.Values, func(want string) bool { return same(value, want) }))
+		})
+	}
+	return func(p *model.Parameter) *model.ParameterVersion {
+		v := store.ParameterVersions.Get(c, versionID(p, p.Newest))
+		if labels != nil {
+			v = nil
+			for _, l := range labels {
+				if v == nil {
+					v = labelled(c, p, l)
+				}
+			}
+		}
+		for _, ok := range conditions {
+			if v == nil || !ok(p, v) {
+				return nil
+			}
+		}
+		return v
+	}, nil
+}
+
+// comparison returns how a filter compares a parameter's value with its own.
+func comparison(key, option string, values []string) (func(have, want string) bool, error) {
+	if key == "Path" {
+		if slices.ContainsFunc(values, func(v string) bool { return !strings.HasPrefix(v, "/") }) {
+			return nil, apierr.New("InvalidFilterValue", "The values of the filter Path must begin with a slash.")
+		}
+		if option == "Recursive" || option == "OneLevel" || option == "" {
+			return func(have, want string) bool {
+				return under(strings.TrimSuffix(want, "/")+"/", have, option == "Recursive")
+			}, nil
+		}
+	}
+	switch {
+	case option == "Equals" || option == "":
+		return func(have, want string) bool { return have == want }, nil
+	case option == "BeginsWith" && key == "Name":
+		return strings.HasPrefix, nil
+	case option == "Contains" && key == "Name":
+		return strings.Contains, nil
+	}
+	return nil, apierr.New("InvalidFilterOption", "The filter option %q is not valid for the key %s.", clip(option), key)
+}

@@ -1,0 +1,184 @@
+package ssm
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// The limits on parameters (AWS General Reference, "Systems Manager endpoints and quotas").
+const (
+	maxParameters = 10_000 // of an account in a region
+	maxVersions   = 100
+	maxStandard   = 4 << 10 // bytes of a value
+	maxAdvanced   = 8 << 10
+)
+
+// The data types of values.
+const (
+	dataText  = "text"
+	dataImage = "aws:ec2:image"
+)
+
+func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.PutParameterResult, error) {
+	if err := checkName(*in.Name); err != nil {
+		return nil, err
+	}
+	p, was := find(c, *in.Name), &model.ParameterVersion{DataType: dataText}
+	switch {
+	case p == nil && in.Type == nil:
+		return nil, invalid("A parameter type is required when you create a parameter.")
+	case p == nil:
+		if n := store.Parameters.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxParameters {
+			return nil, apierr.New("ParameterLimitExceeded", "You have %d parameters in this region, which is the most that an account may have. Delete those that you don't need.", n)
+		}
+		p = &model.Parameter{ID: store.Key(c.Account, c.Region, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, Type: *in.Type}
+	case !val(in.Overwrite):
+		return nil, apierr.New("ParameterAlreadyExists", "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
+	case in.Tags != nil:
+		return nil, invalid("Invalid request: tags and overwrite can't be used together. To create a parameter with tags, please remove overwrite flag. " +
+			"To update tags for an existing parameter, please use AddTagsToResource or RemoveTagsFromResource.")
+	case in.Type != nil && *in.Type != p.Type:
+		return nil, apierr.New("HierarchyTypeMismatchException", "The type of parameter %s is %s, and cannot be changed to %s. Delete the parameter first.", p.Name, p.Type, *in.Type)
+	default:
+		was = store.ParameterVersions.Get(c, versionID(p, p.Newest))
+	}
+	if err := unsupported(in, p.Type); err != nil {
+		return nil, err
+	}
+	next := *p
+	next.Newest++
+	v, err := newVersion(c, in, was, next.Newest)
+	if err != nil {
+		return nil, err
+	}
+	v.ID = versionID(p, v.Number)
+	if next.Tags, err = withTags(p.Tags, in.Tags); err != nil {
+		return nil, err
+	}
+	if err := forget(c, &next); err != nil {
+		return nil, err
+	}
+	if err := store.Parameters.Put(c.Tx, &next); err != nil {
+		return nil, err
+	}
+	version := int64(v.Number)
+	return &ssm.PutParameterResult{Version: &version, Tier: &v.Tier}, store.ParameterVersions.Put(c.Tx, v)
+}
+
+// unsupported refuses what would be kept otherwise than the caller trusts it to be.
+func unsupported(in *ssm.PutParameterRequest, kind string) error {
+	switch {
+	case in.KeyId != nil && kind != ssm.ParameterTypeSecureString:
+		return invalid("KeyId is required for SecureString type parameter only.")
+	case in.KeyId != nil && *in.KeyId != ownKey && !strings.HasSuffix(*in.KeyId, ":"+ownKey):
+		return apierr.New("InvalidKeyId", "Parameters are sealed by the cloud's own key, %s, and not by %s. Leave KeyId out.", ownKey, clip(*in.KeyId))
+	case in.Policies != nil && *in.Policies != "[]" && *in.Policies != "{}":
+		return invalid("Parameter policies are not supported yet. Leave Policies out.")
+	}
+	return nil
+}
+
+// newVersion makes the row of a value. What the request leaves out is as it was.
+func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.ParameterVersion, number int) (*model.ParameterVersion, error) {
+	v := &model.ParameterVersion{
+		Number: number, Value: *in.Value, Written: c.Now(), By: c.Actor,
+		Description: or(in.Description, was.Description), Pattern: or(in.AllowedPattern, was.Pattern), DataType: or(in.DataType, was.DataType),
+	}
+	if v.Value == "" {
+		return nil, invalid("The value of a parameter must not be empty.")
+	}
+	var err error
+	if v.Tier, err = tier(val(in.Tier), was.Tier, len(v.Value)); err != nil {
+		return nil, err
+	}
+	if err := matches(v.Pattern, v.Value); err != nil {
+		return nil, err
+	}
+	switch v.DataType {
+	case dataText, "":
+		v.DataType = dataText
+	case dataImage:
+		if i := store.Images.Get(c, v.Value); !ids.Valid(ids.Image, v.Value) || i == nil || !i.VisibleTo(c.Account, c.Region) {
+			return nil, invalid("The value %q is not the id of an image that you can use, which the data type %s wants.", clip(v.Value), dataImage)
+		}
+	default:
+		return nil, invalid("The data type %q is not supported. It can be %s or %s.", clip(v.DataType), dataText, dataImage)
+	}
+	return v, nil
+}
+
+func or(said *string, was string) string {
+	if said != nil {
+		return *said
+	}
+	return was
+}
+
+// tier returns the tier of a value. Advanced parameters do not become standard ones again.
+func tier(asked, was string, size int) (string, error) {
+	switch {
+	case size > maxAdvanced:
+		return "", invalid("The value has %d bytes. The most that a parameter of the advanced tier may have is %d.", size, maxAdvanced)
+	case asked == ssm.ParameterTierAdvanced, was == ssm.ParameterTierAdvanced && asked != ssm.ParameterTierStandard, asked == ssm.ParameterTierIntelligentTiering && size > maxStandard:
+		return ssm.ParameterTierAdvanced, nil
+	case was == ssm.ParameterTierAdvanced:
+		return "", invalid("This parameter uses the advanced-parameter tier. You can't downgrade a parameter from the advanced-parameter tier to the standard-parameter tier. Delete it and create it again.")
+	case size > maxStandard:
+		return "", invalid("Standard tier parameters support a maximum parameter value of %d characters. To create a larger parameter value, upgrade the parameter to use the advanced-parameter tier.", maxStandard)
+	}
+	return ssm.ParameterTierStandard, nil
+}
+
+// matches checks a value against a parameter's own pattern.
+func matches(pattern, value string) error {
+	if pattern == "" {
+		return nil
+	}
+	form, err := regexp.Compile(pattern)
+	if err != nil {
+		return apierr.New("InvalidAllowedPatternException", "The AllowedPattern is not a regular expression that is understood here: %s.", clip(strings.TrimPrefix(err.Error(), "error parsing regexp: ")))
+	}
+	if !form.MatchString(value) {
+		return apierr.New("ParameterPatternMismatchException", "Parameter value, cannot be validated against allowedPattern: %s", clip(pattern))
+	}
+	return nil
+}
+
+// forget removes the oldest version when there would be too many.
+func forget(c *action.Call, p *model.Parameter) error {
+	oldest := store.ParameterVersions.Get(c, versionID(p, p.Newest-maxVersions))
+	switch {
+	case oldest == nil:
+		return nil
+	case len(oldest.Labels) > 0:
+		return apierr.New("ParameterMaxVersionLimitExceeded", "You attempted to create a new version of %s by calling the PutParameter API with the overwrite flag. "+
+			"Version %d, the oldest version, can't be deleted because it has a label associated with it. Move the label to another version of the parameter, and try again.", p.Name, oldest.Number)
+	}
+	return store.ParameterVersions.Delete(c.Tx, oldest.ID)
+}
+
+// withTags returns tags with some more.
+func withTags(tags model.Tags, more []*ssm.Tag) (model.Tags, error) {
+	out := tags.Clone()
+	for _, t := range more {
+		if *t.Key == "" || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
+			return nil, invalid("The tag key %q is not valid: it must not be empty, nor begin with aws:.", clip(*t.Key))
+		}
+		if utf8.RuneCountInString(*t.Key) > 128 || utf8.RuneCountInString(*t.Value) > 256 {
+			return nil, invalid("The tag %q is too long: its key may have 128 characters, its value 256.", clip(*t.Key))
+		}
+		out[*t.Key] = *t.Value
+	}
+	if len(out) > 50 {
+		return nil, apierr.New("TooManyTagsError", "The parameter would have %d tags. The most that it may have is 50.", len(out))
+	}
+	return out, nil
+}

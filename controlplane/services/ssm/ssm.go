@@ -1,0 +1,62 @@
+// Package ssm has the Parameter Store of AWS Systems Manager: named values with versions and
+// labels, and the public parameters that name the newest images.
+package ssm
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Deps is what the actions need besides the store.
+type Deps struct {
+	// Publisher is the account whose public images have public parameters, beside the caller's
+	// own: the operator's. Any account can share an image under any name.
+	Publisher string
+}
+
+// API answers the actions.
+type API struct{ deps Deps }
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call], deps Deps) *API {
+	r.Add(ssm.Service)
+	a := &API{deps}
+	const parameter = "parameter"
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "PutParameter", Mutates: true, Resource: parameter, Partial: "no policies, no customer managed keys"}, a.putParameter)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameter", Resource: parameter}, a.getParameter)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameters", Resource: parameter}, a.getParameters)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParametersByPath", Resource: parameter}, a.getParametersByPath)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameterHistory", Resource: parameter}, a.getParameterHistory)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "DescribeParameters", Resource: parameter}, a.describeParameters)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "DeleteParameter", Mutates: true, Resource: parameter}, a.deleteParameter)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "DeleteParameters", Mutates: true, Resource: parameter}, a.deleteParameters)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "LabelParameterVersion", Mutates: true, Resource: parameter}, a.labelParameterVersion)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "UnlabelParameterVersion", Mutates: true, Resource: parameter}, a.unlabelParameterVersion)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "AddTagsToResource", Mutates: true, Resource: parameter, Partial: "of parameters alone"}, a.addTags)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "RemoveTagsFromResource", Mutates: true, Resource: parameter, Partial: "of parameters alone"}, a.removeTags)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "ListTagsForResource", Resource: parameter, Partial: "of parameters alone"}, a.listTags)
+	registerResources(r)
+	return a
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("ValidationException", format, args...)
+}
+
+// val returns what p points to, or the zero value.
+func val[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// clip bounds what a message repeats of a client's input.
+func clip(s string) string {
+	if r := []rune(s); len(r) > 100 {
+		return string(r[:100]) + "..."
+	}
+	return s
+}

@@ -1,0 +1,159 @@
+package sts
+
+import (
+	"regexp"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// How long temporary credentials last, in seconds.
+const (
+	leastSession   = 900
+	defaultSession = 3600
+	chainedSession = 3600 // of a role that another role's session takes on, at most
+	defaultToken   = 43200
+	maxToken       = 129600
+	maxRootToken   = 3600
+)
+
+var sessionName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,64}$`)
+
+func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
+
+func text(p *string) string {
+	if p == nil {
+		return ""
+	}
+	return *p
+}
+
+// assumeRole gives out credentials of a role, to whom it trusts.
+func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleResponse, error) {
+	if !sessionName.MatchString(text(in.RoleSessionName)) {
+		return nil, invalid("The RoleSessionName has 2 to 64 letters, digits, and characters of +=,.@_-.")
+	}
+	if len(in.ProvidedContexts) > 0 {
+		return nil, apierr.New("InvalidParameterValue", "Provided contexts are not supported. Leave out ProvidedContexts.")
+	}
+	keys, tags := map[string][]string{"sts:RoleSessionName": {*in.RoleSessionName}}, map[string]string{}
+	for _, t := range in.Tags {
+		if t == nil || text(t.Key) == "" {
+			return nil, invalid("A session tag needs a key.")
+		}
+		tags[*t.Key] = text(t.Value)
+		keys["aws:TagKeys"] = append(keys["aws:TagKeys"], *t.Key)
+		keys["aws:RequestTag/"+*t.Key] = []string{text(t.Value)}
+	}
+	for key, value := range map[string]*string{"sts:ExternalId": in.ExternalId, "sts:SourceIdentity": in.SourceIdentity} {
+		if value != nil {
+			keys[key] = []string{*value}
+		}
+	}
+	given, err := givenCode(c, in.SerialNumber, in.TokenCode)
+	if err != nil {
+		return nil, err
+	}
+	if given {
+		keys["aws:MultiFactorAuthPresent"], keys["aws:MultiFactorAuthAge"] = []string{"true"}, []string{"0"}
+	}
+	role, err := iam.Assume(c, *in.RoleArn, keys, len(tags) > 0)
+	if err != nil {
+		return nil, err
+	}
+	s := action.Session{Role: role.ID, RoleName: role.Name, Name: *in.RoleSessionName, Tags: tags, Issued: c.Now()}
+	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
+		return nil, err
+	}
+	most := role.Role.MaxSession
+	if c.Identity.Session != nil && c.Identity.Session.Role != "" {
+		most = min(most, chainedSession)
+	}
+	if err := until(&s, in.DurationSeconds, min(defaultSession, most), most); err != nil {
+		return nil, err
+	}
+	out, err := auth.NewSession(c.Tx, role.Account, "", s)
+	if err != nil {
+		return nil, err
+	}
+	who := action.Identity{Account: role.Account, Session: &s}
+	return &sts.AssumeRoleResponse{Credentials: credentials(out, s), SourceIdentity: in.SourceIdentity,
+		AssumedRoleUser: &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}}, nil
+}
+
+// limit gives a session policies of its own.
+func limit(c *action.Call, s *action.Session, account string, document *string, named []*sts.PolicyDescriptorType) error {
+	var arns []string
+	for _, p := range named {
+		if p != nil {
+			arns = append(arns, text(p.Arn))
+		}
+	}
+	if err := iam.CheckSession(c, account, text(document), arns); err != nil {
+		return err
+	}
+	if document != nil {
+		s.Policies = append(s.Policies, *document)
+	}
+	s.Policies = append(s.Policies, arns...)
+	return nil
+}
+
+// givenCode uses up the code of an MFA device that a request may have, and reports whether it has one.
+func givenCode(c *action.Call, serial, code *string) (bool, error) {
+	switch {
+	case serial == nil && code == nil:
+		return false, nil
+	case serial == nil || code == nil:
+		return false, invalid("SerialNumber and TokenCode go together.")
+	}
+	return true, iam.UseCode(c, *serial, *code)
+}
+
+// until sets a session's end.
+func until(s *action.Session, asked *int64, usual, most int) error {
+	seconds := int64(usual)
+	if asked != nil {
+		seconds = *asked
+	}
+	if seconds < leastSession || seconds > int64(most) {
+		return invalid("The requested DurationSeconds %d is out of bounds: it is %d to %d here.", seconds, leastSession, most)
+	}
+	s.Ends = s.Issued.Add(time.Duration(seconds) * time.Second)
+	return nil
+}
+
+func credentials(t *auth.Temporary, s action.Session) *sts.Credentials {
+	return &sts.Credentials{AccessKeyId: &t.AccessKey, SecretAccessKey: &t.Secret, SessionToken: &t.Token, Expiration: new(s.Ends.Truncate(time.Second))}
+}
+
+// getSessionToken gives out credentials that may do what the caller may, for a time.
+func getSessionToken(c *action.Call, in *sts.GetSessionTokenRequest) (*sts.GetSessionTokenResponse, error) {
+	if c.Identity.Session != nil {
+		return nil, apierr.WithStatus(403, "AccessDenied", "Cannot call GetSessionToken with session credentials")
+	}
+	given, err := givenCode(c, in.SerialNumber, in.TokenCode)
+	if err != nil {
+		return nil, err
+	}
+	usual, most := defaultToken, maxToken
+	if c.Identity.IsRoot() {
+		usual, most = maxRootToken, maxRootToken
+	}
+	s := action.Session{Issued: c.Now(), By: c.Identity.AccessKey}
+	if given {
+		s.MFA = c.Now()
+	}
+	if err := until(&s, in.DurationSeconds, usual, most); err != nil {
+		return nil, err
+	}
+	out, err := auth.NewSession(c.Tx, c.Account, c.Identity.User, s)
+	if err != nil {
+		return nil, err
+	}
+	return &sts.GetSessionTokenResponse{Credentials: credentials(out, s)}, nil
+}

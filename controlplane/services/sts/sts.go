@@ -1,0 +1,40 @@
+// Package sts has the actions of AWS STS: who somebody is, and temporary credentials.
+package sts
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/sts/issuer"
+)
+
+// Register adds the actions to a registry.
+func Register(r *wire.Registry[*action.Call]) {
+	r.Add(sts.Service)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetCallerIdentity", Resource: "identity"}, getCallerIdentity)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "AssumeRole", Resource: "role", Mutates: true}, assumeRole)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetSessionToken", Resource: "identity", Mutates: true}, getSessionToken)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetFederationToken", Resource: "identity", Mutates: true}, getFederationToken)
+	issuers := new(issuer.Verifier)
+	wire.HandlePrepared(r, wire.Spec{Service: "sts", Name: "AssumeRoleWithWebIdentity", Resource: "role", Mutates: true, Partial: "OpenID Connect alone"}, func(ctx context.Context, in *sts.AssumeRoleWithWebIdentityRequest) (any, error) {
+		return vouch(ctx, issuers, in)
+	}, assumeRoleWithWebIdentity)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "DecodeAuthorizationMessage", Resource: "message"}, decodeMessage)
+	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetAccessKeyInfo", Resource: "access key", Partial: "no temporary keys"}, getKeyInfo)
+	r.ResourcesOf(sts.Service.Name, func(c *action.Call, _ string, in wire.Input) []wire.Resource {
+		if in, ok := in.(*sts.GetFederationTokenRequest); ok {
+			return []wire.Resource{{ARN: "arn:aws:sts::" + c.Account + ":federated-user/" + text(in.Name)}}
+		}
+		return nil // the others look at a role's trust policy themselves
+	})
+}
+
+// getCallerIdentity names the caller. The user id of an account's root is the account's own, as
+// at AWS. Everybody may ask.
+func getCallerIdentity(c *action.Call, _ *sts.GetCallerIdentityRequest) (*sts.GetCallerIdentityResponse, error) {
+	arn, id := iam.WhoAmI(c)
+	return &sts.GetCallerIdentityResponse{Account: &c.Account, Arn: &arn, UserId: &id}, nil
+}
