@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 )
 
 // Error is an answer to a client. Code is EC2's, Status the HTTP status that EC2 sends with it.
@@ -58,4 +59,19 @@ func From(err error) *Error {
 func Is(err error, code string) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Code == code
+}
+
+// maxEcho is how many characters of a client's input a message repeats. Most ARNs are shorter.
+const maxEcho = 160
+
+// Clip shortens a client's input for a message. The result is valid UTF-8.
+func Clip(s string) string {
+	n := 0
+	for i := range s {
+		if n++; n > maxEcho {
+			s = s[:i] + "..."
+			break
+		}
+	}
+	return strings.ToValidUTF8(s, "?")
 }

@@ -6,7 +6,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Identity is who signed a request, and what for.
@@ -67,15 +69,15 @@ func (i Identity) ARN() string {
 		return Nobody
 	}
 	if i.Session != nil && i.Session.Role != "" {
-		return "arn:aws:sts::" + i.Account + ":assumed-role/" + i.Session.RoleName + "/" + i.Session.Name
+		return arn.Of("sts", "", i.Account, "assumed-role/"+i.Session.RoleName+"/"+i.Session.Name)
 	}
 	if i.Session != nil && i.Session.Federated != "" {
-		return "arn:aws:sts::" + i.Account + ":federated-user/" + i.Session.Federated
+		return arn.Of("sts", "", i.Account, "federated-user/"+i.Session.Federated)
 	}
 	if i.User == "root" || i.User == "" {
-		return "arn:aws:iam::" + i.Account + ":root"
+		return arn.Root(i.Account)
 	}
-	return "arn:aws:iam::" + i.Account + ":user/" + i.User
+	return arn.IAM(i.Account, "user/"+i.User)
 }
 
 // Call is one call of an action. It is a context, and a reader of the store.
@@ -96,6 +98,12 @@ type Call struct {
 	// token and given to the action's Replay.
 	Made string
 }
+
+// Owner returns the owner of the rows that the call creates.
+func (c *Call) Owner() model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+
+// ARN returns the ARN of a resource in the call's account and region.
+func (c *Call) ARN(service, resource string) string { return c.Owner().ARNOf(service, resource) }
 
 type within struct{}
 

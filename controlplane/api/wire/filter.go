@@ -39,7 +39,7 @@ func (t FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 			return nil, invalidFilter("null")
 		}
 		if len(f.Values) > MaxFilterValues {
-			return nil, apierr.New("FilterLimitExceeded", "The filter '%s' has %d values. The most that a filter may have is %d.", clip(*f.Name), len(f.Values), MaxFilterValues)
+			return nil, apierr.New("FilterLimitExceeded", "The filter '%s' has %d values. The most that a filter may have is %d.", apierr.Clip(*f.Name), len(f.Values), MaxFilterValues)
 		}
 		cond, err := t.condition(*f.Name, newPatterns(f.Values))
 		if err != nil {
@@ -91,7 +91,7 @@ func (t FilterTable[R]) condition(name string, p patterns) (func(R) bool, error)
 }
 
 func invalidFilter(name string) error {
-	return apierr.New("InvalidParameterValue", "The filter '%s' is invalid", clip(name))
+	return apierr.New("InvalidParameterValue", "The filter '%s' is invalid", apierr.Clip(name))
 }
 
 // patterns are a filter's values: those without wildcards apart, so that 200 ids cost

@@ -238,7 +238,7 @@ func (r *Registry[C]) Find(service *Service, name string) (*Action[C], error) {
 	if service.Knows(name) {
 		return nil, apierr.New("UnsupportedOperation", "The operation %s is not supported.", name)
 	}
-	return nil, apierr.New("InvalidAction", "The action %s is not valid for this web service.", clip(name))
+	return nil, apierr.New("InvalidAction", "The action %s is not valid for this web service.", apierr.Clip(name))
 }
 
 // Decode reads the action's request from a form, which must hold the action's own
@@ -316,14 +316,6 @@ func (a *Action[C]) Tries() bool { return a.try != nil }
 
 // Try finds out for a dry run whether the request names what is there.
 func (a *Action[C]) Try(c C, in Input) error { return a.try(c, in) }
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if len(s) > 100 {
-		return s[:100] + "..."
-	}
-	return s
-}
 
 // Replays reports whether the action has its own way to answer a repeated token.
 func (a *Action[C]) Replays() bool { return a.replay != nil }

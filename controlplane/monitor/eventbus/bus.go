@@ -138,7 +138,7 @@ func due(v store.View, now string) bool {
 
 // RuleARN names a rule.
 func RuleARN(r *model.EventRule) string {
-	return "arn:aws:events:" + r.Region + ":" + r.Account + ":rule/" + r.Name
+	return r.ARNOf("events", "rule/"+r.Name)
 }
 
 // match finds the rules of events, and has their targets get them.

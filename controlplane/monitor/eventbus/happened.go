@@ -83,7 +83,7 @@ func ofVolume(at time.Time, before, after *model.Volume) []*model.Event {
 }
 
 func volumeEvent(at time.Time, v *model.Volume, event, result string) *model.Event {
-	return New(v.Owned, at, "aws.ec2", "EBS Volume Notification", []string{"arn:aws:ec2:" + v.Region + ":" + v.Account + ":volume/" + v.ID},
+	return New(v.Owned, at, "aws.ec2", "EBS Volume Notification", []string{v.ARNOf("ec2", "volume/"+v.ID)},
 		map[string]string{"event": event, "result": result, "cause": "", "request-id": ""})
 }
 

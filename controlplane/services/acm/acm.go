@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -41,18 +42,11 @@ func Register(r *wire.Registry[*action.Call]) {
 }
 
 func arn(c *action.Call, id string) string {
-	return "arn:aws:acm:" + c.Region + ":" + c.Account + ":certificate/" + id
+	return c.ARN("acm", "certificate/"+id)
 }
 
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
-}
-
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 // resources says which certificate a request is about.
@@ -61,7 +55,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 		return nil
 	}
 	request := reflect.ValueOf(in).Elem()
-	out := wire.Resource{ARN: cmp.Or(val(request.FieldByName("CertificateArn").Interface().(*string)), arn(c, "*")), Keys: map[string][]string{}}
+	out := wire.Resource{ARN: cmp.Or(ptr.Val(request.FieldByName("CertificateArn").Interface().(*string)), arn(c, "*")), Keys: map[string][]string{}}
 	if x, err := find(c, out.ARN); err == nil {
 		for key, value := range x.Tags {
 			out.Keys["aws:ResourceTag/"+key] = []string{value}
@@ -69,8 +63,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	}
 	if tags := request.FieldByName("Tags"); tags.IsValid() {
 		for _, t := range tags.Interface().([]*acm.Tag) {
-			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], val(t.Key))
-			out.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], ptr.Val(t.Key))
+			out.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 		}
 	}
 	return []wire.Resource{out}
@@ -89,7 +83,7 @@ func find(c *action.Call, id string) (*model.Certificate, error) {
 }
 
 func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm.ImportCertificateResponse, err error) {
-	x := &model.Certificate{ID: arn(c, ids.UUID()), Owned: model.Owned{Account: c.Account, Region: c.Region}, Created: c.Now(), Tags: model.Tags{}}
+	x := &model.Certificate{ID: arn(c, ids.UUID()), Owned: c.Owner(), Created: c.Now(), Tags: model.Tags{}}
 	switch {
 	case in.CertificateArn != nil && len(in.Tags) > 0:
 		return nil, invalid("Tagging is not permitted on re-import.")
@@ -137,7 +131,7 @@ func get(c *action.Call, in *acm.GetCertificateRequest) (*acm.GetCertificateResp
 }
 
 func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificatesResponse, error) {
-	filters, owner := val(in.Includes), store.Key(c.Account, c.Region)
+	filters, owner := ptr.Val(in.Includes), store.Key(c.Account, c.Region)
 	if len(filters.KeyUsage)+len(filters.ExtendedKeyUsage) > 0 || in.SortBy != nil {
 		return nil, invalid("Certificates cannot be sorted, or filtered by key usage.")
 	}
@@ -174,10 +168,10 @@ func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertif
 
 func tag(x *model.Certificate, tags []*acm.Tag) error {
 	for _, t := range tags {
-		if n := utf8.RuneCountInString(*t.Key); n == 0 || n > 128 || utf8.RuneCountInString(val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
+		if n := utf8.RuneCountInString(*t.Key); n == 0 || n > 128 || utf8.RuneCountInString(ptr.Val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
 			return apierr.New("InvalidTagException", "A tag has a key of 1 to 128 characters that does not begin with aws:, and a value of up to 256.")
 		}
-		x.Tags[*t.Key] = val(t.Value)
+		x.Tags[*t.Key] = ptr.Val(t.Value)
 	}
 	if len(x.Tags) > maxTags {
 		return apierr.New("TooManyTagsException", "A certificate may have at most %d tags.", maxTags)

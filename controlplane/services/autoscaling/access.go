@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // resources says which group or launch configuration a request is about. Who makes a group, or has it launch something else, needs
@@ -20,15 +21,15 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 	said := func(member string) string {
 		if f := of.FieldByName(member); f.IsValid() {
 			if s, ok := f.Interface().(*string); ok {
-				return val(s)
+				return ptr.Val(s)
 			}
 		}
 		return ""
 	}
 	if name := said("LaunchConfigurationName"); name != "" && said("AutoScalingGroupName") == "" {
-		l := configurationNamed(c, owner(c), name)
+		l := configurationNamed(c, c.Owner(), name)
 		if l == nil {
-			l = &model.LaunchConfiguration{ID: "*", Owned: owner(c), Name: name}
+			l = &model.LaunchConfiguration{ID: "*", Owned: c.Owner(), Name: name}
 		}
 		return []wire.Resource{{ARN: configurationARN(l), Keys: map[string][]string{}}}
 	}
@@ -48,7 +49,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		out = append(out, a.newSource(c, g, desiredOf(in))...)
 	case *autoscaling.CreateOrUpdateTagsType, *autoscaling.DeleteTagsType: // each tag names its group
 		for n, t := range tags[:min(len(tags), maxTags)] {
-			out = append(out[:n], groupAccess(orNew(c, val(t.ResourceId)), tags))
+			out = append(out[:n], groupAccess(orNew(c, ptr.Val(t.ResourceId)), tags))
 		}
 	case *settings:
 		out = append(out, a.newSource(c, g, in)...)
@@ -65,7 +66,7 @@ func (a *API) newSource(c *action.Call, g *model.ScalingGroup, in *settings) []w
 	if setSource(c, &next, in) != nil {
 		return nil // the action says so
 	}
-	if subnets, zones, err := where(c, in.AvailabilityZones, val(in.VPCZoneIdentifier)); err == nil && len(zones) > 0 {
+	if subnets, zones, err := where(c, in.AvailabilityZones, ptr.Val(in.VPCZoneIdentifier)); err == nil && len(zones) > 0 {
 		next.Subnets, next.Zones = subnets, zones
 	}
 	return a.launchAccess(c, &next)
@@ -76,7 +77,7 @@ func orNew(c *action.Call, name string) *model.ScalingGroup {
 	if g, err := groupNamed(c, name); err == nil {
 		return g
 	}
-	return &model.ScalingGroup{ID: "*", Owned: owner(c), Name: name}
+	return &model.ScalingGroup{ID: "*", Owned: c.Owner(), Name: name}
 }
 
 func groupAccess(g *model.ScalingGroup, requested []*autoscaling.Tag) wire.Resource {
@@ -87,8 +88,8 @@ func groupAccess(g *model.ScalingGroup, requested []*autoscaling.Tag) wire.Resou
 	}
 	for _, t := range requested {
 		if or(t.ResourceId, g.Name) == g.Name {
-			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
-			res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
+			res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 		}
 	}
 	return res

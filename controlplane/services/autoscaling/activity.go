@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -55,7 +56,7 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 		g, err := groupNamed(c, *in.AutoScalingGroupName)
 		if err == nil {
 			all = store.ScalingActivities.By(c, "group", g.ID)
-		} else if !val(in.IncludeDeletedGroups) {
+		} else if !ptr.Val(in.IncludeDeletedGroups) {
 			return nil, err
 		} else {
 			all = store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
@@ -64,7 +65,7 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 	var rows []*model.ScalingActivity
 	for a := range all {
 		gone := store.ScalingGroups.Get(c, a.Group) == nil
-		if (len(in.ActivityIds) == 0 || slices.Contains(in.ActivityIds, a.ID)) && (!gone || val(in.IncludeDeletedGroups)) && (in.AutoScalingGroupName == nil || a.GroupName == *in.AutoScalingGroupName) {
+		if (len(in.ActivityIds) == 0 || slices.Contains(in.ActivityIds, a.ID)) && (!gone || ptr.Val(in.IncludeDeletedGroups)) && (in.AutoScalingGroupName == nil || a.GroupName == *in.AutoScalingGroupName) {
 			rows = append(rows, a)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 type registry = wire.Registry[*action.Call]
@@ -63,7 +64,7 @@ func edit(c *action.Call, name *string, change func(g *model.ScalingGroup) error
 	if !c.Knows(5) {
 		return store.ErrUpgrading
 	}
-	g, err := changing(c, val(name))
+	g, err := changing(c, ptr.Val(name))
 	if err != nil {
 		return err
 	}
@@ -83,7 +84,7 @@ func wanted(names []string, name string) bool { return len(names) == 0 || slices
 
 // or returns what a request says, or a default.
 func or[T any](said *T, fallback T) T {
-	set(&fallback, said)
+	ptr.Assign(&fallback, said)
 	return fallback
 }
 
@@ -115,38 +116,6 @@ const (
 // invalid is the one code of what a request gets wrong.
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// str is a text that is left out where it is empty.
-func str(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}
-
-func clip(s string) string {
-	if len(s) > 100 {
-		return s[:100] + "..."
-	}
-	return s
-}
-
-// set changes a setting that a request has.
-func set[T any](to *T, said *T) {
-	if said != nil {
-		*to = *said
-	}
-}
-
-func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
-
 func groupARN(g *model.ScalingGroup) string {
 	return arn(g.Owned, groupResource, g.ID) + ":autoScalingGroupName/" + g.Name
 }
@@ -156,7 +125,7 @@ func configurationARN(l *model.LaunchConfiguration) string {
 }
 
 func arn(of model.Owned, resource, id string) string {
-	return "arn:aws:autoscaling:" + of.Region + ":" + of.Account + ":" + resource + ":" + id
+	return of.ARNOf("autoscaling", resource+":"+id)
 }
 
 // page returns the part of a listing that a request asks for: 50 rows, or as many as it wants up to 100.

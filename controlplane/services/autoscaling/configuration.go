@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerConfigurations(r *registry) {
@@ -27,20 +28,20 @@ func configurationNamed(r store.Reader, of model.Owned, name string) *model.Laun
 
 func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurationType) (*autoscaling.CreateLaunchConfigurationResult, error) {
 	switch {
-	case configurationNamed(c, owner(c), *in.LaunchConfigurationName) != nil:
-		return nil, apierr.New("AlreadyExists", "Launch Configuration by this name already exists - A launch configuration already exists with the name %s", clip(*in.LaunchConfigurationName))
+	case configurationNamed(c, c.Owner(), *in.LaunchConfigurationName) != nil:
+		return nil, apierr.New("AlreadyExists", "Launch Configuration by this name already exists - A launch configuration already exists with the name %s", apierr.Clip(*in.LaunchConfigurationName))
 	case store.LaunchConfigurations.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxConfigurations:
 		return nil, apierr.New("LimitExceeded", "The account has %d launch configurations, which is the most that it may have.", maxConfigurations)
 	case in.InstanceId != nil:
 		return nil, invalid("A launch configuration cannot be made from an instance here. Make a launch template from it by GetLaunchTemplateData.")
-	case val(in.ClassicLinkVPCId) != "" || len(in.ClassicLinkVPCSecurityGroups) > 0:
+	case ptr.Val(in.ClassicLinkVPCId) != "" || len(in.ClassicLinkVPCSecurityGroups) > 0:
 		return nil, invalid("ClassicLink is not supported.")
-	case val(in.SpotPrice) != "" && !c.Knows(5):
+	case ptr.Val(in.SpotPrice) != "" && !c.Knows(5):
 		return nil, store.ErrUpgrading
-	case val(in.ImageId) == "" || val(in.InstanceType) == "":
+	case ptr.Val(in.ImageId) == "" || ptr.Val(in.InstanceType) == "":
 		return nil, invalid("Valid requests must contain either the InstanceID parameter or both the ImageId and InstanceType parameters.")
 	}
-	l := &model.LaunchConfiguration{ID: ids.UUID(), Owned: owner(c), Name: *in.LaunchConfigurationName, Created: c.Now()}
+	l := &model.LaunchConfiguration{ID: ids.UUID(), Owned: c.Owner(), Name: *in.LaunchConfigurationName, Created: c.Now()}
 	var err error
 	if l.Parameters, err = json.Marshal(in); err != nil {
 		return nil, err
@@ -92,9 +93,9 @@ func describeConfigurations(c *action.Call, in *autoscaling.LaunchConfigurationN
 }
 
 func deleteConfiguration(c *action.Call, in *autoscaling.LaunchConfigurationNameType) (*autoscaling.DeleteLaunchConfigurationResult, error) {
-	l := configurationNamed(c, owner(c), *in.LaunchConfigurationName)
+	l := configurationNamed(c, c.Owner(), *in.LaunchConfigurationName)
 	if l == nil {
-		return nil, invalid("Launch configuration name not found - Launch configuration %s not found", clip(*in.LaunchConfigurationName))
+		return nil, invalid("Launch configuration name not found - Launch configuration %s not found", apierr.Clip(*in.LaunchConfigurationName))
 	}
 	for g := range store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
 		if g.Launch.Configuration == l.Name {

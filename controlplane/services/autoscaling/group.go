@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // What an account may have in a region.
@@ -39,7 +40,7 @@ func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
 	if g := store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, name)); g != nil {
 		return g, nil
 	}
-	return nil, invalid("AutoScalingGroup name not found - null, %s", clip(name))
+	return nil, invalid("AutoScalingGroup name not found - null, %s", apierr.Clip(name))
 }
 
 // changing returns a copy of the caller's group of a name, to be changed and put.
@@ -68,7 +69,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	case strings.ContainsAny(*in.AutoScalingGroupName, "/:\x1f"):
 		return nil, invalid("Group name must not contain '/' or ':'.")
 	case store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, *in.AutoScalingGroupName)) != nil:
-		return nil, apierr.New("AlreadyExists", "AutoScalingGroup by this name already exists - A group with the name %s already exists", clip(*in.AutoScalingGroupName))
+		return nil, apierr.New("AlreadyExists", "AutoScalingGroup by this name already exists - A group with the name %s already exists", apierr.Clip(*in.AutoScalingGroupName))
 	case store.ScalingGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceeded", "The account has %d groups, which is the most that it may have.", maxGroups)
 	case in.InstanceId != nil:
@@ -79,7 +80,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 		return nil, store.ErrUpgrading
 	}
 	g := &model.ScalingGroup{
-		ID: ids.UUID(), Owned: owner(c), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
+		ID: ids.UUID(), Owned: c.Owner(), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
 	}
 	said := settingsOf(in)
 	if said.DesiredCapacity == nil {
@@ -88,7 +89,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	if !namesSource(said) {
 		return nil, invalid("Valid requests must contain either LaunchTemplate, LaunchConfigurationName, InstanceId or MixedInstancesPolicy parameter.")
 	}
-	if len(in.AvailabilityZones) == 0 && val(in.VPCZoneIdentifier) == "" {
+	if len(in.AvailabilityZones) == 0 && ptr.Val(in.VPCZoneIdentifier) == "" {
 		return nil, invalid("At least one Availability Zone or VPC Subnet is required.")
 	}
 	var err error
@@ -151,28 +152,28 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 			return err
 		}
 	}
-	set(&g.Min, in.MinSize)
-	set(&g.Max, in.MaxSize)
+	ptr.Assign(&g.Min, in.MinSize)
+	ptr.Assign(&g.Max, in.MaxSize)
 	if err := resized(g, in.DesiredCapacity); err != nil {
 		return err
 	}
-	set(&g.Cooldown, in.DefaultCooldown)
-	set(&g.Grace, in.HealthCheckGracePeriod)
-	set(&g.Protect, in.NewInstancesProtectedFromScaleIn)
-	set(&g.CapacityRebalance, in.CapacityRebalance)
-	set(&g.Context, in.Context)
-	set(&g.Warmup, in.DefaultInstanceWarmup)
-	set(&g.MaxLifetime, in.MaxInstanceLifetime)
-	set(&g.PlacementGroup, in.PlacementGroup)
-	set(&g.HealthCheck, in.HealthCheckType)
+	ptr.Assign(&g.Cooldown, in.DefaultCooldown)
+	ptr.Assign(&g.Grace, in.HealthCheckGracePeriod)
+	ptr.Assign(&g.Protect, in.NewInstancesProtectedFromScaleIn)
+	ptr.Assign(&g.CapacityRebalance, in.CapacityRebalance)
+	ptr.Assign(&g.Context, in.Context)
+	ptr.Assign(&g.Warmup, in.DefaultInstanceWarmup)
+	ptr.Assign(&g.MaxLifetime, in.MaxInstanceLifetime)
+	ptr.Assign(&g.PlacementGroup, in.PlacementGroup)
+	ptr.Assign(&g.HealthCheck, in.HealthCheckType)
 	if in.TerminationPolicies != nil {
 		g.TerminationPolicy = in.TerminationPolicies
 	}
 	if err := checkSettings(g, in); err != nil {
 		return err
 	}
-	if len(in.AvailabilityZones) > 0 || val(in.VPCZoneIdentifier) != "" {
-		if g.Subnets, g.Zones, err = where(c, in.AvailabilityZones, val(in.VPCZoneIdentifier)); err != nil {
+	if len(in.AvailabilityZones) > 0 || ptr.Val(in.VPCZoneIdentifier) != "" {
+		if g.Subnets, g.Zones, err = where(c, in.AvailabilityZones, ptr.Val(in.VPCZoneIdentifier)); err != nil {
 			return err
 		}
 		launches = true
@@ -195,7 +196,7 @@ func resized(g *model.ScalingGroup, desired *int64) error {
 	case desired != nil && (*desired < g.Min || *desired > g.Max):
 		return invalid("Desired capacity:%d must be between the specified min size:%d and max size:%d", *desired, g.Min, g.Max)
 	}
-	set(&g.Desired, desired)
+	ptr.Assign(&g.Desired, desired)
 	g.Desired = max(g.Min, min(g.Desired, g.Max))
 	return nil
 }
@@ -214,7 +215,7 @@ func usualRole(g *model.ScalingGroup) string {
 func checkSettings(g *model.ScalingGroup, in *settings) error {
 	for n, name := range g.TerminationPolicy {
 		if !slices.Contains(rules.TerminationPolicies(), name) {
-			return invalid("Invalid termination policy: %s. Termination policies of your own, by Lambda, are not supported.", clip(name))
+			return invalid("Invalid termination policy: %s. Termination policies of your own, by Lambda, are not supported.", apierr.Clip(name))
 		}
 		if name == "Default" && n < len(g.TerminationPolicy)-1 {
 			return invalid("The Default termination policy must be the last of the list.")
@@ -225,10 +226,10 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 	}
 	for kind := range strings.SplitSeq(g.HealthCheck, ",") {
 		if !slices.Contains([]string{"EC2", "ELB"}, strings.TrimSpace(kind)) {
-			return invalid("Invalid HealthCheckType: %s. Valid ones are EC2 and ELB.", clip(kind))
+			return invalid("Invalid HealthCheckType: %s. Valid ones are EC2 and ELB.", apierr.Clip(kind))
 		}
 	}
-	if role := val(in.ServiceLinkedRoleARN); role == usualRole(g) {
+	if role := ptr.Val(in.ServiceLinkedRoleARN); role == usualRole(g) {
 		g.Role = ""
 	} else if role != "" {
 		if !strings.HasPrefix(role, usualRole(g)+"_") {
@@ -242,8 +243,8 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 	case g.Warmup < -1 || g.Grace < 0 || g.Cooldown < 0:
 		return invalid("Cooldown, grace period and warm-up must not be negative.")
 	case in.DesiredCapacityType != nil && *in.DesiredCapacityType != "units":
-		return invalid("The desired capacity type %s is not supported: it counts units.", clip(*in.DesiredCapacityType))
-	case or(val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, or(val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
+		return invalid("The desired capacity type %s is not supported: it counts units.", apierr.Clip(*in.DesiredCapacityType))
+	case or(ptr.Val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, or(ptr.Val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
 		return invalid("A group's distribution strategy is %s, and its capacity reservation preference is default.", bestEffort)
 	case in.InstanceMaintenancePolicy != nil:
 		g.Maintenance = model.HealthyRange{Min: or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
@@ -263,7 +264,7 @@ func where(c *action.Call, said []string, identifier string) (subnets, zones []s
 		}
 		s := store.Subnets.Get(c, id)
 		if s == nil || !s.OwnedBy(c.Account, c.Region) {
-			return nil, nil, invalid("The subnet ID '%s' does not exist", clip(id))
+			return nil, nil, invalid("The subnet ID '%s' does not exist", apierr.Clip(id))
 		}
 		if len(subnets) > 0 && store.Subnets.Get(c, subnets[0]).VPC != s.VPC {
 			return nil, nil, invalid("The subnets must all be of one VPC.")
@@ -294,7 +295,7 @@ func setDesired(c *action.Call, in *autoscaling.SetDesiredCapacityType) (*autosc
 		return nil, invalid("New SetDesiredCapacity value %d is above max value %d for the AutoScalingGroup.", n, g.Max)
 	case n < g.Min:
 		return nil, invalid("New SetDesiredCapacity value %d is below min value %d for the AutoScalingGroup.", n, g.Min)
-	case val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
+	case ptr.Val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
 		return nil, inCooldown(g)
 	case n != g.Desired:
 		g.Cause = userAsked(c.Now(), "explicitly set group desired capacity", g.Desired, n)
@@ -311,14 +312,14 @@ func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*a
 	}
 	ending := false
 	for m := range store.ScalingInstances.By(c, "group", g.ID) {
-		if ending = true; !m.State.Ending() && !val(in.ForceDelete) {
+		if ending = true; !m.State.Ending() && !ptr.Val(in.ForceDelete) {
 			return nil, apierr.New("ResourceInUse", "You cannot delete an AutoScalingGroup while there are instances or pending Spot instance request(s) still in the group.")
 		}
 	}
 	if !ending {
 		return out, removeGroup(c.Tx, g)
 	}
-	if !val(in.ForceDelete) {
+	if !ptr.Val(in.ForceDelete) {
 		return nil, apierr.New("ScalingActivityInProgress", "You cannot delete an AutoScalingGroup while there are scaling activities in progress for that group.")
 	}
 	next := *g
@@ -369,8 +370,8 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		AutoScalingGroupName: &g.Name, AutoScalingGroupARN: new(groupARN(g)), CreatedTime: &g.Created,
 		MinSize: &g.Min, MaxSize: &g.Max, DesiredCapacity: &g.Desired, DefaultCooldown: &g.Cooldown,
 		AvailabilityZones: g.Zones, VPCZoneIdentifier: new(strings.Join(g.Subnets, ",")), LoadBalancerNames: []string{}, TargetGroupARNs: []string{},
-		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: str(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
-		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: str(g.Context),
+		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: ptr.NonZero(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
+		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: ptr.NonZero(g.Context),
 		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
 		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
 		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
@@ -428,9 +429,9 @@ func toInstance(m *model.ScalingInstance) *autoscaling.Instance {
 
 func toSource(s model.LaunchSource) (*autoscaling.LaunchTemplateSpecification, *string) {
 	if s.Template == "" {
-		return nil, str(s.Configuration)
+		return nil, ptr.NonZero(s.Configuration)
 	}
-	return &autoscaling.LaunchTemplateSpecification{LaunchTemplateId: &s.Template, LaunchTemplateName: &s.TemplateName, Version: str(s.Version)}, nil
+	return &autoscaling.LaunchTemplateSpecification{LaunchTemplateId: &s.Template, LaunchTemplateName: &s.TemplateName, Version: ptr.NonZero(s.Version)}, nil
 }
 
 func health(m *model.ScalingInstance) string {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -94,7 +95,7 @@ func deleteHook(c *action.Call, in *autoscaling.DeleteLifecycleHookType) (*autos
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		h := hookNamed(g, *in.LifecycleHookName)
 		if h.Name == "" {
-			return invalid("No Lifecycle Hook found with name '%s' for group '%s'", clip(*in.LifecycleHookName), g.Name)
+			return invalid("No Lifecycle Hook found with name '%s' for group '%s'", apierr.Clip(*in.LifecycleHookName), g.Name)
 		}
 		g.Hooks = without(g.Hooks, func(o model.LifecycleHook) bool { return o == h })
 		for m := range store.ScalingInstances.By(c, "group", g.ID) {
@@ -117,7 +118,7 @@ func describeHooks(c *action.Call, in *autoscaling.DescribeLifecycleHooksType) (
 	for _, h := range g.Hooks {
 		if wanted(in.LifecycleHookNames, h.Name) {
 			out.LifecycleHooks = append(out.LifecycleHooks, &autoscaling.LifecycleHook{
-				AutoScalingGroupName: &g.Name, LifecycleHookName: &h.Name, LifecycleTransition: new(transitions[h.Launching]), NotificationMetadata: str(h.Metadata), NotificationTargetARN: str(h.Topic), RoleARN: str(h.Role),
+				AutoScalingGroupName: &g.Name, LifecycleHookName: &h.Name, LifecycleTransition: new(transitions[h.Launching]), NotificationMetadata: ptr.NonZero(h.Metadata), NotificationTargetARN: ptr.NonZero(h.Topic), RoleARN: ptr.NonZero(h.Role),
 				HeartbeatTimeout: &h.Timeout, GlobalTimeout: new(longest(h)), DefaultResult: new(results[h.Continue]),
 			})
 		}
@@ -166,7 +167,7 @@ func held(c *action.Call, group, hook string, instance, token *string) (*model.S
 			}
 		}
 	}
-	return nil, 0, invalid("No active Lifecycle Action found with instance ID or token %s", clip(val(cmp.Or(instance, token))))
+	return nil, 0, invalid("No active Lifecycle Action found with instance ID or token %s", apierr.Clip(ptr.Val(cmp.Or(instance, token))))
 }
 
 func completeAction(c *action.Call, in *autoscaling.CompleteLifecycleActionType) (*autoscaling.CompleteLifecycleActionAnswer, error) {

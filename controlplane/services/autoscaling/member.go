@@ -17,6 +17,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerMembers(r *registry) {
@@ -29,7 +31,7 @@ func (a *API) registerMembers(r *registry) {
 func memberOf(c *action.Call, instance string) (*model.ScalingInstance, *model.ScalingGroup, error) {
 	m := store.ScalingInstances.Get(c, instance)
 	if m == nil || !m.OwnedBy(c.Account, c.Region) {
-		return nil, nil, invalid("Instance Id not found - No managed instance found for instance ID: %s", clip(instance))
+		return nil, nil, invalid("Instance Id not found - No managed instance found for instance ID: %s", apierr.Clip(instance))
 	}
 	return new(*m), store.ScalingGroups.Get(c, m.Group), nil
 }
@@ -94,7 +96,7 @@ func join(tx *store.Tx, g *model.ScalingGroup, i *model.Instance, m model.Scalin
 
 // setGroupTag tags an instance with its group's name; no name takes the tag away.
 func setGroupTag(tx *store.Tx, instance, name string) error {
-	i := val(store.Instances.Get(tx, instance))
+	i := ptr.Val(store.Instances.Get(tx, instance))
 	if i.ID == "" {
 		return nil
 	}
@@ -186,8 +188,8 @@ func Look(r store.Reader, id string) *rules.Group {
 	if some := without(row.Zones, func(z string) bool { return !store.Hosts.Has(r, "zone", store.Key(row.Region, z)) }); len(some) > 0 {
 		g.Zones = some
 	}
-	for _, name := range val(row.Refreshing()).Alarms {
-		if val(alarm.Get(r, row.Owned, name)).State == model.AlarmFires {
+	for _, name := range ptr.Val(row.Refreshing()).Alarms {
+		if ptr.Val(alarm.Get(r, row.Owned, name)).State == model.AlarmFires {
 			g.Alarmed = name
 		}
 	}

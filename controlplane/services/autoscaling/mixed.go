@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxOptions = 40
@@ -25,8 +26,8 @@ func setSource(r store.Reader, g *model.ScalingGroup, in *settings) (err error) 
 		g.Launch, err = sourceOf(r, g.Owned, in.LaunchTemplate, in.LaunchConfigurationName)
 		return err
 	}
-	was, said := val(kept[autoscaling.MixedInstancesPolicy](g.Mixed.Request)), val(in.MixedInstancesPolicy.LaunchTemplate)
-	template := cmp.Or(said.LaunchTemplateSpecification, byID(val(was.LaunchTemplate).LaunchTemplateSpecification))
+	was, said := ptr.Val(kept[autoscaling.MixedInstancesPolicy](g.Mixed.Request)), ptr.Val(in.MixedInstancesPolicy.LaunchTemplate)
+	template := cmp.Or(said.LaunchTemplateSpecification, byID(ptr.Val(was.LaunchTemplate).LaunchTemplateSpecification))
 	switch {
 	case template == nil:
 		return invalid("A mixed instances policy must name a launch template.")
@@ -44,15 +45,15 @@ func setSource(r store.Reader, g *model.ScalingGroup, in *settings) (err error) 
 			return err
 		}
 	}
-	d, err := distribution(val(in.MixedInstancesPolicy.InstancesDistribution), val(was.InstancesDistribution))
+	d, err := distribution(ptr.Val(in.MixedInstancesPolicy.InstancesDistribution), ptr.Val(was.InstancesDistribution))
 	if err != nil {
 		return err
 	}
-	g.Mixed.Base, g.Mixed.Percent, g.Mixed.MaxPrice = int(*d.OnDemandBaseCapacity), int(*d.OnDemandPercentageAboveBaseCapacity), val(d.SpotMaxPrice)
+	g.Mixed.Base, g.Mixed.Percent, g.Mixed.MaxPrice = int(*d.OnDemandBaseCapacity), int(*d.OnDemandPercentageAboveBaseCapacity), ptr.Val(d.SpotMaxPrice)
 	shown := &autoscaling.LaunchTemplate{Overrides: []*autoscaling.LaunchTemplateOverrides{}}
 	shown.LaunchTemplateSpecification, _ = toSource(g.Launch)
 	for _, o := range g.Mixed.Options {
-		x := &autoscaling.LaunchTemplateOverrides{InstanceType: str(o.Type)}
+		x := &autoscaling.LaunchTemplateOverrides{InstanceType: ptr.NonZero(o.Type)}
 		if x.LaunchTemplateSpecification, _ = toSource(o.Launch); o.Weight > 0 {
 			x.WeightedCapacity = new(strconv.Itoa(o.Weight))
 		}
@@ -71,8 +72,8 @@ func byID(s *autoscaling.LaunchTemplateSpecification) *autoscaling.LaunchTemplat
 
 func readOptions(r store.Reader, of model.Owned, overrides []*autoscaling.LaunchTemplateOverrides) (out []model.LaunchOption, err error) {
 	for _, o := range overrides {
-		option := model.LaunchOption{Type: val(o.InstanceType)}
-		option.Weight, _ = strconv.Atoi(val(o.WeightedCapacity))
+		option := model.LaunchOption{Type: ptr.Val(o.InstanceType)}
+		option.Weight, _ = strconv.Atoi(ptr.Val(o.WeightedCapacity))
 		switch {
 		case o.InstanceRequirements != nil:
 			return nil, invalid("Instance requirements are not supported. Name the types that GetInstanceTypesFromInstanceRequirements finds.")
@@ -93,7 +94,7 @@ func distribution(d, was autoscaling.InstancesDistribution) (*autoscaling.Instan
 	d.OnDemandAllocationStrategy = cmp.Or(d.OnDemandAllocationStrategy, was.OnDemandAllocationStrategy, new("prioritized"))
 	d.OnDemandBaseCapacity = cmp.Or(d.OnDemandBaseCapacity, was.OnDemandBaseCapacity, new(int64(0)))
 	d.OnDemandPercentageAboveBaseCapacity = cmp.Or(d.OnDemandPercentageAboveBaseCapacity, was.OnDemandPercentageAboveBaseCapacity, new(int64(100)))
-	d.SpotMaxPrice = str(val(cmp.Or(d.SpotMaxPrice, was.SpotMaxPrice)))
+	d.SpotMaxPrice = ptr.NonZero(ptr.Val(cmp.Or(d.SpotMaxPrice, was.SpotMaxPrice)))
 	if d.SpotAllocationStrategy = cmp.Or(d.SpotAllocationStrategy, was.SpotAllocationStrategy, new("lowest-price")); *d.SpotAllocationStrategy == "lowest-price" {
 		d.SpotInstancePools = cmp.Or(d.SpotInstancePools, was.SpotInstancePools, new(int64(2)))
 	}
@@ -118,5 +119,5 @@ func optionsOf(g *model.ScalingGroup) []model.LaunchOption {
 }
 
 func spotAt(maxPrice string) *gen.InstanceMarketOptionsRequest {
-	return &gen.InstanceMarketOptionsRequest{MarketType: new("spot"), SpotOptions: &gen.SpotMarketOptions{MaxPrice: str(maxPrice)}}
+	return &gen.InstanceMarketOptionsRequest{MarketType: new("spot"), SpotOptions: &gen.SpotMarketOptions{MaxPrice: ptr.NonZero(maxPrice)}}
 }

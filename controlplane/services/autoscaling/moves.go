@@ -11,6 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // This file has what users do with single instances of a group.
@@ -35,9 +37,9 @@ func eachMember(c *action.Call, group *string, instances []string, change func(*
 	out := []*autoscaling.Activity{}
 	err := edit(c, group, func(g *model.ScalingGroup) error {
 		for _, id := range instances {
-			m := val(store.ScalingInstances.Get(c, id))
+			m := ptr.Val(store.ScalingInstances.Get(c, id))
 			if m.Group != g.ID {
-				return invalid("The instance %s is not part of Auto Scaling group %s.", clip(id), g.Name)
+				return invalid("The instance %s is not part of Auto Scaling group %s.", apierr.Clip(id), g.Name)
 			}
 			if err := change(g, &m); err != nil {
 				return err
@@ -120,7 +122,7 @@ func attachInstances(c *action.Call, in *autoscaling.AttachInstancesQuery) (*aut
 			i := store.Instances.Get(c, id)
 			switch {
 			case i == nil || i.Owned != g.Owned:
-				return invalid("Invalid Instance ID(s): [%s] specified.", clip(id))
+				return invalid("Invalid Instance ID(s): [%s] specified.", apierr.Clip(id))
 			case store.ScalingInstances.Get(c, id) != nil:
 				return invalid("The instance %s is already part of an Auto Scaling group.", id)
 			case lifecycle.State(c, i) != model.StateRunning:
@@ -147,9 +149,9 @@ func attachInstances(c *action.Call, in *autoscaling.AttachInstancesQuery) (*aut
 
 func inVPC(r store.Reader, g *model.ScalingGroup, vpc string) bool {
 	if len(g.Subnets) == 0 {
-		return val(store.VPCs.Get(r, vpc)).Default
+		return ptr.Val(store.VPCs.Get(r, vpc)).Default
 	}
-	return slices.ContainsFunc(g.Subnets, func(id string) bool { return val(store.Subnets.Get(r, id)).VPC == vpc })
+	return slices.ContainsFunc(g.Subnets, func(id string) bool { return ptr.Val(store.Subnets.Get(r, id)).VPC == vpc })
 }
 
 const byUser = "a user health-check"

@@ -37,7 +37,7 @@ func registerNotifications(r *registry) {
 func putNotifications(c *action.Call, in *autoscaling.PutNotificationConfigurationType) (*autoscaling.PutNotificationConfigurationResult, error) {
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		if t := store.Topics.Get(c, *in.TopicARN); t == nil || t.Owned != g.Owned {
-			return invalid("Invalid topic: %s is not one of this account and region.", clip(*in.TopicARN))
+			return invalid("Invalid topic: %s is not one of this account and region.", apierr.Clip(*in.TopicARN))
 		}
 		if err := allOf(notificationTypes, in.NotificationTypes...); err != nil {
 			return err
@@ -101,5 +101,5 @@ func notify(tx *store.Tx, g *model.ScalingGroup, kind string, a *model.ScalingAc
 func publish(tx *store.Tx, g *model.ScalingGroup, topic, what string, message map[string]string) error {
 	message["Service"], message["AccountId"], message["Time"] = "AWS Auto Scaling", g.Account, tx.Now().UTC().Format(time.RFC3339)
 	message["AutoScalingGroupName"], message["AutoScalingGroupARN"] = g.Name, groupARN(g)
-	return eventbus.Notify(tx, g.Owned, topic, "Auto Scaling: "+what+" for group \""+clip(g.Name)+"\"", message)
+	return eventbus.Notify(tx, g.Owned, topic, "Auto Scaling: "+what+" for group \""+apierr.Clip(g.Name)+"\"", message)
 }

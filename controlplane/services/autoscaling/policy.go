@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxPolicies, maxSteps = 50, 20
@@ -54,7 +55,7 @@ func groupOfPolicy(group, policy string) string {
 
 // findPolicy returns a copy of a group, and in it the policy of a name or ARN.
 func findPolicy(r store.Reader, of model.Owned, group, policy string) (*model.ScalingGroup, *model.ScalingPolicy, error) {
-	g := val(store.ScalingGroups.First(r, "name", store.Key(of.Account, of.Region, groupOfPolicy(group, policy))))
+	g := ptr.Val(store.ScalingGroups.First(r, "name", store.Key(of.Account, of.Region, groupOfPolicy(group, policy))))
 	g.Policies = slices.Clone(g.Policies)
 	for n, p := range g.Policies {
 		if p.Name == policy || policyARN(&g, p) == policy {
@@ -68,8 +69,8 @@ func putPolicy(c *action.Call, in *autoscaling.PutScalingPolicyType) (*autoscali
 	out := new(autoscaling.PolicyARNType)
 	return out, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) (err error) {
 		p := model.ScalingPolicy{
-			ID: ids.UUID(), Name: *in.PolicyName, Type: or(in.PolicyType, model.PolicySimple), Off: !or(in.Enabled, true), Adjustment: val(in.AdjustmentType),
-			Least: val(cmp.Or(in.MinAdjustmentMagnitude, in.MinAdjustmentStep)), Cooldown: or(in.Cooldown, -1), Warmup: or(in.EstimatedInstanceWarmup, -1), Needs: g.Max,
+			ID: ids.UUID(), Name: *in.PolicyName, Type: or(in.PolicyType, model.PolicySimple), Off: !or(in.Enabled, true), Adjustment: ptr.Val(in.AdjustmentType),
+			Least: ptr.Val(cmp.Or(in.MinAdjustmentMagnitude, in.MinAdjustmentStep)), Cooldown: or(in.Cooldown, -1), Warmup: or(in.EstimatedInstanceWarmup, -1), Needs: g.Max,
 		}
 		p.Request, err = keep(in)
 		if err := cmp.Or(err, checkName(p.Name), allOf([]string{model.PolicySimple, model.PolicyStep, model.PolicyTracking, model.PolicyPredictive}, p.Type)); err != nil {
@@ -110,7 +111,7 @@ func readSteps(p *model.ScalingPolicy, in *autoscaling.PutScalingPolicyType) err
 	}
 	const open = math.MaxFloat64
 	for _, s := range steps {
-		p.Steps = append(p.Steps, model.ScalingStep{Low: or(s.MetricIntervalLowerBound, -open), High: or(s.MetricIntervalUpperBound, open), By: val(s.ScalingAdjustment)})
+		p.Steps = append(p.Steps, model.ScalingStep{Low: or(s.MetricIntervalLowerBound, -open), High: or(s.MetricIntervalUpperBound, open), By: ptr.Val(s.ScalingAdjustment)})
 	}
 	slices.SortFunc(p.Steps, func(a, b model.ScalingStep) int { return cmp.Compare(a.Low, b.Low) })
 	for n, s := range p.Steps {
@@ -127,7 +128,7 @@ func readSteps(p *model.ScalingPolicy, in *autoscaling.PutScalingPolicyType) err
 }
 
 func deletePolicy(c *action.Call, in *autoscaling.DeletePolicyType) (*autoscaling.DeletePolicyResult, error) {
-	g, p, err := findPolicy(c, owner(c), val(in.AutoScalingGroupName), *in.PolicyName)
+	g, p, err := findPolicy(c, c.Owner(), ptr.Val(in.AutoScalingGroupName), *in.PolicyName)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +139,7 @@ func deletePolicy(c *action.Call, in *autoscaling.DeletePolicyType) (*autoscalin
 // alarmsByAction returns the caller's alarms by the ARNs of what they do.
 func alarmsByAction(c *action.Call) map[string][]*autoscaling.Alarm {
 	out := map[string][]*autoscaling.Alarm{}
-	for a := range alarm.Of(c, owner(c), "") {
+	for a := range alarm.Of(c, c.Owner(), "") {
 		for _, does := range slices.Concat(a.OnAlarm, a.OnOK, a.OnNoData) {
 			out[does] = append(out[does], &autoscaling.Alarm{AlarmName: &a.Name, AlarmARN: new(a.ARN())})
 		}
@@ -181,7 +182,7 @@ func inCooldown(g *model.ScalingGroup) error {
 }
 
 func executePolicy(c *action.Call, in *autoscaling.ExecutePolicyType) (*autoscaling.ExecutePolicyResult, error) {
-	g, p, err := findPolicy(c, owner(c), val(in.AutoScalingGroupName), *in.PolicyName)
+	g, p, err := findPolicy(c, c.Owner(), ptr.Val(in.AutoScalingGroupName), *in.PolicyName)
 	switch {
 	case err != nil:
 		return nil, err
@@ -189,10 +190,10 @@ func executePolicy(c *action.Call, in *autoscaling.ExecutePolicyType) (*autoscal
 		return nil, invalid("Only simple and step policies that are enabled can be executed.")
 	case p.Type == model.PolicyStep && (in.MetricValue == nil || in.BreachThreshold == nil):
 		return nil, invalid("A step policy needs MetricValue and BreachThreshold.")
-	case p.Type == model.PolicySimple && val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
+	case p.Type == model.PolicySimple && ptr.Val(in.HonorCooldown) && rules.Cooling(g, c.Now()):
 		return nil, inCooldown(g)
 	}
-	return nil, scale(c.Tx, g, p, rules.Wanted(Look(c, g.ID), p, val(in.MetricValue), val(in.BreachThreshold), c.Now()), "a user request executed")
+	return nil, scale(c.Tx, g, p, rules.Wanted(Look(c, g.ID), p, ptr.Val(in.MetricValue), ptr.Val(in.BreachThreshold), c.Now()), "a user request executed")
 }
 
 // onAlarm runs a policy of the alarm's own account.

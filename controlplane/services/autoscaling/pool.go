@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerPools(r *registry) {
@@ -20,10 +21,10 @@ func (a *API) registerPools(r *registry) {
 func (a *API) putPool(c *action.Call, in *autoscaling.PutWarmPoolType) (*autoscaling.PutWarmPoolAnswer, error) {
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		p := cmp.Or(g.Pool, model.WarmPool{State: "Stopped", Prepared: -1})
-		set(&p.State, in.PoolState)
-		set(&p.Min, in.MinSize)
-		set(&p.Prepared, in.MaxGroupPreparedCapacity)
-		set(&p.Reuse, val(in.InstanceReusePolicy).ReuseOnScaleIn)
+		ptr.Assign(&p.State, in.PoolState)
+		ptr.Assign(&p.Min, in.MinSize)
+		ptr.Assign(&p.Prepared, in.MaxGroupPreparedCapacity)
+		ptr.Assign(&p.Reuse, ptr.Val(in.InstanceReusePolicy).ReuseOnScaleIn)
 		switch g.Pool = p; {
 		case p.Deleting:
 			return invalid("The warm pool is being deleted.")
@@ -52,7 +53,7 @@ func deletePool(c *action.Call, in *autoscaling.DeleteWarmPoolType) (*autoscalin
 			return invalid("No warm pool found for Auto Scaling group %s.", g.Name)
 		case pooled(c, g) == nil:
 			g.Pool = model.WarmPool{}
-		case !val(in.ForceDelete):
+		case !ptr.Val(in.ForceDelete):
 			return apierr.New("ResourceInUse", "The warm pool has instances. Set its sizes to 0, or delete it by force.")
 		default:
 			g.Pool.Deleting = true

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -36,11 +37,11 @@ func predictionOf(g *model.ScalingGroup, in *autoscaling.PredictiveScalingConfig
 		return p, invalid("A predictive policy needs a PredictiveScalingConfiguration with one metric specification.")
 	}
 	s := in.MetricSpecifications[0]
-	pair, load := val(s.PredefinedMetricPairSpecification), val(s.PredefinedLoadMetricSpecification)
-	kind := strings.NewReplacer("ASGTotal", "ASG", "TargetGroup", "").Replace(val(cmp.Or(pair.PredefinedMetricType, load.PredefinedMetricType)))
-	balancer, group, labelled := strings.Cut(val(cmp.Or(pair.ResourceLabel, load.ResourceLabel)), "/targetgroup/")
-	switch p.target = val(s.TargetValue); {
-	case !(p.target > 0) || val(in.SchedulingBufferTime) > 3600 || val(in.MaxCapacityBuffer) > 100:
+	pair, load := ptr.Val(s.PredefinedMetricPairSpecification), ptr.Val(s.PredefinedLoadMetricSpecification)
+	kind := strings.NewReplacer("ASGTotal", "ASG", "TargetGroup", "").Replace(ptr.Val(cmp.Or(pair.PredefinedMetricType, load.PredefinedMetricType)))
+	balancer, group, labelled := strings.Cut(ptr.Val(cmp.Or(pair.ResourceLabel, load.ResourceLabel)), "/targetgroup/")
+	switch p.target = ptr.Val(s.TargetValue); {
+	case !(p.target > 0) || ptr.Val(in.SchedulingBufferTime) > 3600 || ptr.Val(in.MaxCapacityBuffer) > 100:
 		return p, invalid("TargetValue must be positive, SchedulingBufferTime at most 3600, and MaxCapacityBuffer at most 100.")
 	case kind == "" || s.CustomizedLoadMetricSpecification != nil || s.CustomizedScalingMetricSpecification != nil || s.CustomizedCapacityMetricSpecification != nil:
 		return p, invalid("Predictive policies take predefined metrics: give a PredefinedMetricPairSpecification.")
@@ -125,7 +126,7 @@ func (Forecaster) Keys(v store.View) iter.Seq[string] {
 
 // predictive returns the requests that made a group's predictive policies.
 func predictive(g *model.ScalingGroup) (out []string) {
-	for _, p := range val(g).Policies {
+	for _, p := range ptr.Val(g).Policies {
 		if p.Type == model.PolicyPredictive {
 			out = append(out, p.Request)
 		}
@@ -143,7 +144,7 @@ func (Forecaster) Hint(_ store.View, w store.Write, hint func(string)) {
 // Do has a group grow to what this hour needs, and ahead of the next by the policy's buffer. Other policies make it smaller again.
 func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	g, next := store.ScalingGroups.Get(db.Stale(), id), time.Duration(0)
-	for _, p := range val(g).Policies {
+	for _, p := range ptr.Val(g).Policies {
 		if p.Type != model.PolicyPredictive {
 			continue
 		}
@@ -153,7 +154,7 @@ func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Tim
 		}
 		need, soon := int64(0), now.Add(time.Duration(or(h.SchedulingBufferTime, 300))*time.Second)
 		for _, at := range []time.Time{now, soon} {
-			if !p.Off && val(h.Mode) == "ForecastAndScale" {
+			if !p.Off && ptr.Val(h.Mode) == "ForecastAndScale" {
 				_, capacity, _, failed := h.forecast(ctx, at.Truncate(time.Hour))
 				need, err = max(need, capacity), cmp.Or(err, failed)
 			}
@@ -176,8 +177,8 @@ func follow(tx *store.Tx, of *model.ScalingGroup, policy string, how prediction,
 	if err != nil || p.Type != model.PolicyPredictive || g.Deleting {
 		return nil // it went meanwhile
 	}
-	if p.Needs = need; val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
-		g.Max = max(g.Max, min(need+need*val(how.MaxCapacityBuffer)/100, maxInstances))
+	if p.Needs = need; ptr.Val(how.MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
+		g.Max = max(g.Max, min(need+need*ptr.Val(how.MaxCapacityBuffer)/100, maxInstances))
 	}
 	if to := min(need, g.Max); to > g.Desired && g.Does("AlarmNotification") {
 		return scale(tx, g, p, to, "the forecast triggered")
@@ -186,7 +187,7 @@ func follow(tx *store.Tx, of *model.ScalingGroup, policy string, how prediction,
 }
 
 func (f Forecaster) describe(c *action.Call, in *autoscaling.GetPredictiveScalingForecastType) (*autoscaling.GetPredictiveScalingForecastAnswer, error) {
-	g, p, err := findPolicy(c, owner(c), *in.AutoScalingGroupName, *in.PolicyName)
+	g, p, err := findPolicy(c, c.Owner(), *in.AutoScalingGroupName, *in.PolicyName)
 	switch {
 	case err != nil:
 		return nil, err

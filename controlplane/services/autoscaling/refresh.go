@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // keptRefreshes of a group are shown.
@@ -36,7 +37,7 @@ func checkRange(h model.HealthyRange) error {
 }
 
 func desiredOf(in *autoscaling.StartInstanceRefreshType) *settings {
-	d := val(in.DesiredConfiguration)
+	d := ptr.Val(in.DesiredConfiguration)
 	return &settings{LaunchTemplate: d.LaunchTemplate, MixedInstancesPolicy: d.MixedInstancesPolicy}
 }
 
@@ -50,7 +51,7 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 		if err != nil {
 			return err
 		}
-		desired, p := *g, val(in.Preferences)
+		desired, p := *g, ptr.Val(in.Preferences)
 		if namesSource(desiredOf(in)) {
 			if err := a.change(c, &desired, desiredOf(in)); err != nil {
 				return err
@@ -62,8 +63,8 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 		}
 		for m := range store.ScalingInstances.By(c, "group", g.ID) {
 			switch {
-			case m.State.Ending(), val(p.SkipMatching) && matches(c, &desired, m):
-			case m.Protected && val(p.ScaleInProtectedInstances) == "Ignore", m.State == model.MemberStandby && val(p.StandbyInstances) == "Ignore":
+			case m.State.Ending(), ptr.Val(p.SkipMatching) && matches(c, &desired, m):
+			case m.Protected && ptr.Val(p.ScaleInProtectedInstances) == "Ignore", m.State == model.MemberStandby && ptr.Val(p.StandbyInstances) == "Ignore":
 			default:
 				r.Old = append(r.Old, m.ID)
 			}
@@ -76,11 +77,11 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 }
 
 func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartInstanceRefreshType) (r model.Refresh, err error) {
-	p, usual := val(in.Preferences), cmp.Or(g.Maintenance, rules.TerminateFirst)
+	p, usual := ptr.Val(in.Preferences), cmp.Or(g.Maintenance, rules.TerminateFirst)
 	r = model.Refresh{
 		Status: model.RefreshInProgress, Started: c.Now(), Moved: c.Now(), Healthy: model.HealthyRange{Min: or(p.MinHealthyPercentage, usual.Min), Max: or(p.MaxHealthyPercentage, usual.Max)},
-		Warmup: or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: val(p.AlarmSpecification).Alarms,
-		AutoRollback: val(p.AutoRollback), Protected: val(p.ScaleInProtectedInstances) == "Refresh", Standby: val(p.StandbyInstances) == "Terminate",
+		Warmup: or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: ptr.Val(p.AlarmSpecification).Alarms,
+		AutoRollback: ptr.Val(p.AutoRollback), Protected: ptr.Val(p.ScaleInProtectedInstances) == "Refresh", Standby: ptr.Val(p.StandbyInstances) == "Terminate",
 	}
 	if len(r.Checkpoints) == 0 {
 		r.Checkpoints = []int64{100}
@@ -90,10 +91,10 @@ func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartIns
 	}
 	for _, name := range r.Alarms {
 		if alarm.Get(c, g.Owned, name) == nil {
-			return r, invalid("The alarm %s does not exist.", clip(name))
+			return r, invalid("The alarm %s does not exist.", apierr.Clip(name))
 		}
 	}
-	p.MinHealthyPercentage, p.InstanceWarmup, p.SkipMatching, p.AutoRollback = &r.Healthy.Min, &r.Warmup, new(val(p.SkipMatching)), &r.AutoRollback
+	p.MinHealthyPercentage, p.InstanceWarmup, p.SkipMatching, p.AutoRollback = &r.Healthy.Min, &r.Warmup, new(ptr.Val(p.SkipMatching)), &r.AutoRollback
 	r.Request, err = keep(autoscaling.InstanceRefresh{Preferences: &p, DesiredConfiguration: in.DesiredConfiguration})
 	return r, cmp.Or(err, checkRange(r.Healthy), allOf([]string{"Rolling"}, or(in.Strategy, "Rolling")),
 		allOf([]string{"Wait", "Ignore", "Refresh"}, or(p.ScaleInProtectedInstances, "Wait")), allOf([]string{"Wait", "Ignore", "Terminate"}, or(p.StandbyInstances, "Wait")))
@@ -145,7 +146,7 @@ func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
 func editRefresh(c *action.Call, group *string, change func(*model.ScalingGroup, *model.Refresh) error) (*string, error) {
 	var r model.Refresh
 	return &r.ID, edit(c, group, func(g *model.ScalingGroup) error {
-		if r = val(g.Refreshing()); r.ID == "" {
+		if r = ptr.Val(g.Refreshing()); r.ID == "" {
 			return apierr.New("ActiveInstanceRefreshNotFound", "No in progress or pending Instance Refresh found for Auto Scaling group %s", g.Name)
 		}
 		if err := change(g, &r); err != nil {
@@ -188,7 +189,7 @@ func describeRefreshes(c *action.Call, in *autoscaling.DescribeInstanceRefreshes
 			continue
 		}
 		x := kept[autoscaling.InstanceRefresh](r.Request)
-		x.InstanceRefreshId, x.AutoScalingGroupName, x.Status, x.StatusReason, x.StartTime, x.EndTime = &r.ID, &g.Name, &r.Status, str(r.Reason), &r.Started, ifTime(r.Ended)
+		x.InstanceRefreshId, x.AutoScalingGroupName, x.Status, x.StatusReason, x.StartTime, x.EndTime = &r.ID, &g.Name, &r.Status, ptr.NonZero(r.Reason), &r.Started, ifTime(r.Ended)
 		x.InstancesToUpdate, x.PercentageComplete = new(int64(r.Left)), new(int64(100-100*r.Left/max(r.Total, 1)))
 		if r.Ended.IsZero() && r.Moved.After(c.Now()) {
 			x.StatusReason = new("It waits at a checkpoint until " + stamp(r.Moved) + ".")

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Runner makes groups what they are to be. Each step is written together with what it changes, so that nothing is launched twice,
@@ -58,7 +59,7 @@ func (r *Runner) Hint(v store.View, w store.Write, hint func(string)) {
 		instance = b.Instance
 	}
 	if was, is, ok := store.Targets.In(w); ok {
-		instance = val(cmp.Or(is, was)).Target
+		instance = ptr.Val(cmp.Or(is, was)).Target
 	}
 	if instance != "" {
 		if m := store.ScalingInstances.Get(v, instance); m != nil {
@@ -298,7 +299,7 @@ func observe(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) ru
 	out.EC2, out.Launched = lifecycle.State(r, i), i.Created
 	out.Ended = model.StateReasonOf(i).Code == "Client.UserInitiatedShutdown"
 	out.Spot, out.AtRisk = i.Spot.Request != "", !i.Spot.AtRisk.IsZero()
-	out.Impaired, out.Lost = lifecycle.ImpairedSince(r, i), !val(store.Hosts.Get(r, val(lifecycle.Boot(r, i)).Host)).Up
+	out.Impaired, out.Lost = lifecycle.ImpairedSince(r, i), !ptr.Val(store.Hosts.Get(r, ptr.Val(lifecycle.Boot(r, i)).Host)).Up
 	for _, group := range g.TargetGroups {
 		switch balancing.HealthOf(r, group, m.ID).State {
 		case balancing.Initial:

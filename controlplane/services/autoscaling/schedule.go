@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxSchedules = 125
@@ -51,7 +52,7 @@ func recurs(s model.ScheduledAction, after time.Time) time.Time {
 func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionType) (*autoscaling.PutScheduledUpdateGroupActionResult, error) {
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		s := model.ScheduledAction{
-			ID: ids.UUID(), Name: *in.ScheduledActionName, End: val(in.EndTime), Recurrence: val(in.Recurrence), TimeZone: val(in.TimeZone),
+			ID: ids.UUID(), Name: *in.ScheduledActionName, End: ptr.Val(in.EndTime), Recurrence: ptr.Val(in.Recurrence), TimeZone: ptr.Val(in.TimeZone),
 			Min: or(in.MinSize, -1), Max: or(in.MaxSize, -1), Desired: or(in.DesiredCapacity, -1),
 		}
 		s.Next = or(cmp.Or(in.StartTime, in.Time), recurs(s, c.Now()))
@@ -61,7 +62,7 @@ func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionTy
 		g.Schedules = append(without(g.Schedules, func(o model.ScheduledAction) bool { return o.ID == s.ID }), s)
 		switch {
 		case s.Recurrence != "" && recurs(s, c.Now()).IsZero():
-			return invalid("Given recurrence string: %s is invalid. It has five fields, such as '30 8 * * 1-5', and a time zone is such as Europe/Berlin.", clip(s.Recurrence))
+			return invalid("Given recurrence string: %s is invalid. It has five fields, such as '30 8 * * 1-5', and a time zone is such as Europe/Berlin.", apierr.Clip(s.Recurrence))
 		case !s.Next.After(c.Now()):
 			return invalid("A scheduled action needs a recurrence, or a start time that is not in the past.")
 		case !s.End.IsZero() && s.End.Before(s.Next):
@@ -71,7 +72,7 @@ func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionTy
 		case len(g.Schedules) > maxSchedules:
 			return apierr.New("LimitExceeded", "A group may have at most %d scheduled actions.", maxSchedules)
 		}
-		return cmp.Or(checkName(s.Name), checkName(cmp.Or(s.TimeZone, "UTC")), resized(&model.ScalingGroup{Min: val(in.MinSize), Max: or(in.MaxSize, maxInstances)}, in.DesiredCapacity))
+		return cmp.Or(checkName(s.Name), checkName(cmp.Or(s.TimeZone, "UTC")), resized(&model.ScalingGroup{Min: ptr.Val(in.MinSize), Max: or(in.MaxSize, maxInstances)}, in.DesiredCapacity))
 	})
 }
 
@@ -106,7 +107,7 @@ func deleteSchedule(c *action.Call, in *autoscaling.DeleteScheduledActionType) (
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		n := scheduleNamed(g, *in.ScheduledActionName)
 		if n < 0 {
-			return invalid("Scheduled action name not found - %s", clip(*in.ScheduledActionName))
+			return invalid("Scheduled action name not found - %s", apierr.Clip(*in.ScheduledActionName))
 		}
 		g.Schedules = slices.Concat(g.Schedules[:n], g.Schedules[n+1:])
 		return nil
@@ -162,11 +163,11 @@ func describeSchedules(c *action.Call, in *autoscaling.DescribeScheduledActionsT
 	var all []*autoscaling.ScheduledUpdateGroupAction
 	for _, g := range groups {
 		for _, s := range g.Schedules {
-			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(val(in.StartTime)) || s.Next.After(or(in.EndTime, s.Next))) {
+			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(ptr.Val(in.StartTime)) || s.Next.After(or(in.EndTime, s.Next))) {
 				continue
 			}
 			all = append(all, &autoscaling.ScheduledUpdateGroupAction{
-				AutoScalingGroupName: &g.Name, ScheduledActionName: &s.Name, Time: &s.Next, StartTime: &s.Next, EndTime: ifTime(s.End), Recurrence: str(s.Recurrence), TimeZone: str(s.TimeZone),
+				AutoScalingGroupName: &g.Name, ScheduledActionName: &s.Name, Time: &s.Next, StartTime: &s.Next, EndTime: ifTime(s.End), Recurrence: ptr.NonZero(s.Recurrence), TimeZone: ptr.NonZero(s.TimeZone),
 				ScheduledActionARN: new(arn(g.Owned, "scheduledUpdateGroupAction", s.ID) + ":autoScalingGroupName/" + g.Name + ":scheduledActionName/" + s.Name),
 				MinSize:            ifSet(s.Min), MaxSize: ifSet(s.Max), DesiredCapacity: ifSet(s.Desired),
 			})

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
 )
 
 // This file has a group's switches, which are its processes and metrics, and the lists of what there is.
@@ -66,7 +67,7 @@ func registerSettings(r *registry) {
 func allOf(known []string, said ...string) error {
 	for _, s := range said {
 		if !slices.Contains(known, s) {
-			return invalid("'%s' is not valid. Valid values are: %s.", clip(s), strings.Join(known, ", "))
+			return invalid("'%s' is not valid. Valid values are: %s.", apierr.Clip(s), strings.Join(known, ", "))
 		}
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // GroupTag is the tag by which an instance says which group it is of.
@@ -24,21 +25,21 @@ const GroupTag = "aws:autoscaling:groupName"
 func sourceOf(r store.Reader, of model.Owned, template *autoscaling.LaunchTemplateSpecification, configuration *string) (model.LaunchSource, error) {
 	if configuration != nil {
 		if configurationNamed(r, of, *configuration) == nil {
-			return model.LaunchSource{}, invalid("Launch configuration name not found - %s", clip(*configuration))
+			return model.LaunchSource{}, invalid("Launch configuration name not found - %s", apierr.Clip(*configuration))
 		}
 		return model.LaunchSource{Configuration: *configuration}, nil
 	}
 	if template.LaunchTemplateId != nil && template.LaunchTemplateName != nil {
 		return model.LaunchSource{}, invalid("Valid requests must contain either launchTemplateId or LaunchTemplateName")
 	}
-	t := store.LaunchTemplates.Get(r, val(template.LaunchTemplateId))
+	t := store.LaunchTemplates.Get(r, ptr.Val(template.LaunchTemplateId))
 	if template.LaunchTemplateName != nil {
 		t = store.LaunchTemplates.First(r, "name", store.Key(of.Account, of.Region, *template.LaunchTemplateName))
 	}
 	if t == nil || !t.OwnedBy(of.Account, of.Region) {
-		return model.LaunchSource{}, invalid("You must use a valid fully-formed launch template. The specified launch template, with template %s, does not exist.", clip(val(template.LaunchTemplateId)+val(template.LaunchTemplateName)))
+		return model.LaunchSource{}, invalid("You must use a valid fully-formed launch template. The specified launch template, with template %s, does not exist.", apierr.Clip(ptr.Val(template.LaunchTemplateId)+ptr.Val(template.LaunchTemplateName)))
 	}
-	out := model.LaunchSource{Template: t.ID, TemplateName: t.Name, Version: val(template.Version)}
+	out := model.LaunchSource{Template: t.ID, TemplateName: t.Name, Version: ptr.Val(template.Version)}
 	if _, err := versionOf(r, out); err != nil {
 		return out, err
 	}
@@ -62,7 +63,7 @@ func versionOf(r store.Reader, s model.LaunchSource) (*model.LaunchTemplateVersi
 	if v := store.LaunchTemplateVersions.Get(r, store.TemplateVersion(t.ID, number)); v != nil {
 		return v, nil
 	}
-	return nil, invalid("You must use a valid fully-formed launch template. Could not find the specified version %s for the launch template with ID %s.", clip(s.Version), t.ID)
+	return nil, invalid("You must use a valid fully-formed launch template. Could not find the specified version %s for the launch template with ID %s.", apierr.Clip(s.Version), t.ID)
 }
 
 // order is the request by which a group has instances made in a zone, and what they will have been made from.
@@ -89,18 +90,18 @@ func order(r store.Reader, g *model.ScalingGroup, zone string, n int, option mod
 		if err := json.Unmarshal(v.Parameters, said); err != nil {
 			return nil, from, err
 		}
-		if m := said.InstanceMarketOptions; m != nil && (val(val(m.SpotOptions).SpotInstanceType) == "persistent" || g.Mixed.Request != "" || g.Pool.State != "") {
+		if m := said.InstanceMarketOptions; m != nil && (ptr.Val(ptr.Val(m.SpotOptions).SpotInstanceType) == "persistent" || g.Mixed.Request != "" || g.Pool.State != "") {
 			return nil, from, invalid("Incompatible launch template: a group's Spot requests are one-time, and with a mixed instances policy or a warm pool its template has no market options.")
 		}
 		// What the group has to say goes before the template, each parameter as a whole: so those are taken over.
 		in.LaunchTemplate = &gen.LaunchTemplateSpecification{LaunchTemplateId: &from.Template, Version: &from.Version}
 		in.Placement, in.NetworkInterfaces = said.Placement, said.NetworkInterfaces
 		in.TagSpecifications = slices.DeleteFunc(said.TagSpecifications, func(s *gen.TagSpecification) bool {
-			return val(s.ResourceType) == "spot-instances-request" || val(s.ResourceType) == "elastic-gpu"
+			return ptr.Val(s.ResourceType) == "spot-instances-request" || ptr.Val(s.ResourceType) == "elastic-gpu"
 		})
 	}
 	in.MinCount, in.MaxCount = new(int64(1)), new(int64(n))
-	in.InstanceType = cmp.Or(str(option.Type), in.InstanceType)
+	in.InstanceType = cmp.Or(ptr.NonZero(option.Type), in.InstanceType)
 	place(r, g, in, zone)
 	in.TagSpecifications = withTags(in.TagSpecifications, g.Tags)
 	return in, from, nil
@@ -148,12 +149,12 @@ func withTags(of []*gen.TagSpecification, tags []model.ScalingTag) []*gen.TagSpe
 	}
 	out := []*gen.TagSpecification{{ResourceType: new("instance"), Tags: mine}}
 	for _, s := range of {
-		if val(s.ResourceType) != "instance" {
+		if ptr.Val(s.ResourceType) != "instance" {
 			out = append(out, s)
 			continue
 		}
 		for _, t := range s.Tags {
-			if !slices.ContainsFunc(mine, func(m *gen.Tag) bool { return *m.Key == val(t.Key) }) {
+			if !slices.ContainsFunc(mine, func(m *gen.Tag) bool { return *m.Key == ptr.Val(t.Key) }) {
 				out[0].Tags = append(out[0].Tags, t)
 			}
 		}
@@ -166,7 +167,7 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	in := &gen.RunInstancesRequest{
 		ImageId: l.ImageId, KeyName: l.KeyName, InstanceType: l.InstanceType, KernelId: l.KernelId, RamdiskId: l.RamdiskId, EbsOptimized: l.EbsOptimized, UserData: l.UserData,
 	}
-	if val(l.SpotPrice) != "" {
+	if ptr.Val(l.SpotPrice) != "" {
 		in.InstanceMarketOptions = spotAt(*l.SpotPrice)
 	}
 	groups := func(in *gen.RunInstancesRequest) { in.SecurityGroupIds = l.SecurityGroups }
@@ -178,12 +179,12 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	} else {
 		groups(in)
 	}
-	if p := val(l.IamInstanceProfile); strings.HasPrefix(p, "arn:") {
+	if p := ptr.Val(l.IamInstanceProfile); strings.HasPrefix(p, "arn:") {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &p}
 	} else if p != "" {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Name: &p}
 	}
-	in.Monitoring = &gen.RunInstancesMonitoringEnabled{Enabled: new(l.InstanceMonitoring == nil || val(l.InstanceMonitoring.Enabled))}
+	in.Monitoring = &gen.RunInstancesMonitoringEnabled{Enabled: new(l.InstanceMonitoring == nil || ptr.Val(l.InstanceMonitoring.Enabled))}
 	if l.PlacementTenancy != nil {
 		in.Placement = &gen.Placement{Tenancy: l.PlacementTenancy}
 	}
@@ -192,7 +193,7 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	}
 	for _, b := range l.BlockDeviceMappings {
 		next := &gen.BlockDeviceMapping{DeviceName: b.DeviceName, VirtualName: b.VirtualName}
-		if val(b.NoDevice) {
+		if ptr.Val(b.NoDevice) {
 			next.NoDevice = new("")
 		}
 		if e := b.Ebs; e != nil {

@@ -10,6 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerTags(r *registry) {
@@ -42,7 +44,7 @@ func eachTag(c *action.Call, tags []*autoscaling.Tag, change func(*model.Scaling
 
 func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscaling.TagsType, error) {
 	names := []string{"auto-scaling-group", "key", "value", "propagate-at-launch"}
-	if len(in.Filters) > maxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, val(f.Name)) }) {
+	if len(in.Filters) > maxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, ptr.Val(f.Name)) }) {
 		return nil, invalid("There may be %d filters, of these types: %s.", maxTags, strings.Join(names, ", "))
 	}
 	var all []*autoscaling.TagDescription
@@ -63,19 +65,19 @@ func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscalin
 func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]model.ScalingTag, error) {
 	out := slices.Clone(tags)
 	for _, t := range said {
-		key, value := *t.Key, val(t.Value)
+		key, value := *t.Key, ptr.Val(t.Value)
 		switch {
 		case t.ResourceId != nil && *t.ResourceId != group:
-			return nil, invalid("The tag %s is for another resource, %s.", clip(key), clip(*t.ResourceId))
+			return nil, invalid("The tag %s is for another resource, %s.", apierr.Clip(key), apierr.Clip(*t.ResourceId))
 		case t.ResourceType != nil && *t.ResourceType != "auto-scaling-group":
-			return nil, invalid("Invalid resource type %s: tags are for an auto-scaling-group.", clip(*t.ResourceType))
+			return nil, invalid("Invalid resource type %s: tags are for an auto-scaling-group.", apierr.Clip(*t.ResourceType))
 		case key == "" || len(key) > 128 || len(value) > 256:
 			return nil, invalid("A tag has a key of 1 to 128 characters and a value of up to 256.")
 		case strings.HasPrefix(strings.ToLower(key), "aws:"):
 			return nil, invalid("Tag keys that begin with aws: are reserved.")
 		}
 		out = slices.DeleteFunc(out, func(o model.ScalingTag) bool { return o.Key == key })
-		out = append(out, model.ScalingTag{Key: key, Value: value, Propagate: val(t.PropagateAtLaunch)})
+		out = append(out, model.ScalingTag{Key: key, Value: value, Propagate: ptr.Val(t.PropagateAtLaunch)})
 	}
 	if len(out) > maxTags {
 		return nil, invalid("A group may have at most %d tags.", maxTags)
@@ -91,8 +93,8 @@ func toTag(g *model.ScalingGroup, t model.ScalingTag) *autoscaling.TagDescriptio
 // tagFilter is what a request's filters leave of groups.
 func tagFilter(filters []*autoscaling.Filter) (func(*model.ScalingGroup) bool, error) {
 	for _, f := range filters {
-		if name := val(f.Name); name != "tag-key" && name != "tag-value" && !strings.HasPrefix(name, "tag:") {
-			return nil, invalid("Filter type %s is not correct. Allowed Filter types are: tag-key, tag-value and tag:<key>", clip(name))
+		if name := ptr.Val(f.Name); name != "tag-key" && name != "tag-value" && !strings.HasPrefix(name, "tag:") {
+			return nil, invalid("Filter type %s is not correct. Allowed Filter types are: tag-key, tag-value and tag:<key>", apierr.Clip(name))
 		}
 	}
 	return func(g *model.ScalingGroup) bool {

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -40,7 +41,7 @@ func registerTargets(r *registry) {
 
 func identifiers(sources []*autoscaling.TrafficSourceIdentifier) (out []string) {
 	for _, s := range sources {
-		out = append(out, val(s.Identifier))
+		out = append(out, ptr.Val(s.Identifier))
 	}
 	return out
 }
@@ -78,7 +79,7 @@ func attachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error
 		return invalid("A group may have at most %d target groups.", maxTargetGroups)
 	}
 	for _, id := range groups {
-		if t := val(store.TargetGroups.Get(c, id)); t.Owned != g.Owned || t.Type != model.TargetInstance || !inVPC(c, g, t.VPC) {
+		if t := ptr.Val(store.TargetGroups.Get(c, id)); t.Owned != g.Owned || t.Type != model.TargetInstance || !inVPC(c, g, t.VPC) {
 			return invalid("Provided Target Groups may not be valid: %.200s must exist, be in the group's VPC and have the target type instance.", id)
 		}
 	}

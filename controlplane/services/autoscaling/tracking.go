@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // A policy that tracks a target adds instances after three periods above it, and removes some after fifteen below nine tenths of it.
@@ -19,7 +20,7 @@ const periodsHigh, periodsLow, lowShare = 3, 15, 0.9
 
 // track makes the alarms of such a policy.
 func track(c *action.Call, g *model.ScalingGroup, p *model.ScalingPolicy, in *autoscaling.TargetTrackingConfiguration) (err error) {
-	if in == nil || val(in.TargetValue) <= 0 || (in.PredefinedMetricSpecification == nil) == (in.CustomizedMetricSpecification == nil) {
+	if in == nil || ptr.Val(in.TargetValue) <= 0 || (in.PredefinedMetricSpecification == nil) == (in.CustomizedMetricSpecification == nil) {
 		return invalid("Target tracking needs a positive TargetValue, and either a predefined or a customized metric.")
 	}
 	a := model.Alarm{Owned: g.Owned, OnAlarm: []string{policyARN(g, *p)}, Description: "DO NOT EDIT OR DELETE. For TargetTrackingScaling policy " + policyARN(g, *p) + "."}
@@ -33,7 +34,7 @@ func track(c *action.Call, g *model.ScalingGroup, p *model.ScalingPolicy, in *au
 	}
 	p.Target, p.Period, p.High = *in.TargetValue, int64(metric.Request{Queries: a.Queries}.Period()), "TargetTracking-"+g.Name+"-AlarmHigh-"+ids.UUID()
 	a.Name, a.Compare, a.Limit, a.N = p.High, "GreaterThanThreshold", p.Target, periodsHigh
-	if err := alarm.Put(c.Tx, a); err != nil || val(in.DisableScaleIn) {
+	if err := alarm.Put(c.Tx, a); err != nil || ptr.Val(in.DisableScaleIn) {
 		return err
 	}
 	p.Low = "TargetTracking-" + g.Name + "-AlarmLow-" + ids.UUID()
@@ -47,7 +48,7 @@ func removeAlarms(tx *store.Tx, g *model.ScalingGroup, p model.ScalingPolicy) er
 
 // trackedNeed returns how far a group may shrink: only when all of its targets are undershot, and no further than any of them needs.
 func trackedNeed(r store.Reader, g *model.ScalingGroup) (need int64) {
-	state := func(name string) string { return val(alarm.Get(r, g.Owned, name)).State }
+	state := func(name string) string { return ptr.Val(alarm.Get(r, g.Owned, name)).State }
 	for _, p := range g.Policies {
 		switch {
 		case p.Off || p.Type != model.PolicyTracking:
@@ -61,12 +62,12 @@ func trackedNeed(r store.Reader, g *model.ScalingGroup) (need int64) {
 }
 
 func predefined(g *model.ScalingGroup, in *autoscaling.PredefinedMetricSpecification) ([]model.MetricQuery, error) {
-	kind := val(in.PredefinedMetricType)
+	kind := ptr.Val(in.PredefinedMetricType)
 	if name, ok := strings.CutPrefix(kind, "ASGAverage"); ok || kind != "ALBRequestCountPerTarget" {
 		err := allOf([]string{"ASGAverageCPUUtilization", "ASGAverageNetworkIn", "ASGAverageNetworkOut", "ALBRequestCountPerTarget"}, kind)
 		return []model.MetricQuery{{Metric: metric.Named("AWS/EC2", name, "AutoScalingGroupName", g.Name), Stat: "Average", Period: 60}}, err
 	}
-	of, group, ok := strings.Cut(val(in.ResourceLabel), "/targetgroup/")
+	of, group, ok := strings.Cut(ptr.Val(in.ResourceLabel), "/targetgroup/")
 	if !ok {
 		return nil, invalid("ALBRequestCountPerTarget needs a ResourceLabel such as app/NAME/ID/targetgroup/NAME/ID.")
 	}
@@ -81,11 +82,11 @@ func customized(c *action.Call, in *autoscaling.CustomizedMetricSpecification) (
 		queries = []*autoscaling.TargetTrackingMetricDataQuery{{MetricStat: &autoscaling.TargetTrackingMetricStat{Metric: one, Stat: in.Statistic, Unit: in.Unit, Period: in.Period}}}
 	}
 	for _, x := range queries {
-		q := model.MetricQuery{ID: val(x.Id), Expression: val(x.Expression), Label: val(x.Label), Hidden: !or(x.ReturnData, true)}
+		q := model.MetricQuery{ID: ptr.Val(x.Id), Expression: ptr.Val(x.Expression), Label: ptr.Val(x.Label), Hidden: !or(x.ReturnData, true)}
 		if s := x.MetricStat; s != nil {
-			q.Metric, q.Stat, q.Unit, q.Period = model.Metric{Namespace: val(s.Metric.Namespace), Name: val(s.Metric.MetricName)}, val(s.Stat), val(s.Unit), int(or(s.Period, 60))
+			q.Metric, q.Stat, q.Unit, q.Period = model.Metric{Namespace: ptr.Val(s.Metric.Namespace), Name: ptr.Val(s.Metric.MetricName)}, ptr.Val(s.Stat), ptr.Val(s.Unit), int(or(s.Period, 60))
 			for _, d := range s.Metric.Dimensions {
-				q.Metric.Dimensions = append(q.Metric.Dimensions, model.Dimension{Name: val(d.Name), Value: val(d.Value)})
+				q.Metric.Dimensions = append(q.Metric.Dimensions, model.Dimension{Name: ptr.Val(d.Name), Value: ptr.Val(d.Value)})
 			}
 			if err := allOf([]string{"Average", "Minimum", "Maximum", "SampleCount", "Sum"}, q.Stat); err != nil {
 				return nil, "", err

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Deps is what the actions need besides the store.
@@ -55,7 +56,7 @@ func arn(account, region, name string) string {
 // registerResources says for policies which trail a request names.
 func registerResources(r *wire.Registry[*action.Call]) {
 	of := func(c *action.Call, said *string) []wire.Resource {
-		name := val(said)
+		name := ptr.Val(said)
 		if !strings.HasPrefix(name, "arn:") {
 			name = arn(c.Account, c.Region, name)
 		}
@@ -80,20 +81,4 @@ func registerResources(r *wire.Registry[*action.Call]) {
 
 func unsupported(what string) error {
 	return apierr.New("UnsupportedOperationException", "%s are not supported here: leave that out.", what)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 100 {
-		return string(r[:100]) + "..."
-	}
-	return s
 }

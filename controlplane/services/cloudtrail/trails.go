@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxTrails is how many an account may have in a region.
@@ -32,20 +33,20 @@ func find(c *action.Call, said string) (*model.Trail, error) {
 	if t := store.Trails.Get(c, trailID(c, name)); t != nil && !strings.Contains(name, "\x1f") {
 		return t, nil
 	}
-	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", clip(said), c.Account)
+	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", apierr.Clip(said), c.Account)
 }
 
 // place is where a trail's objects go, as a request says it.
 func place(t *model.Trail, bucket, prefix *string) error {
 	if bucket != nil {
 		if len(*bucket) < 3 || len(*bucket) > 63 || !bucketForm.MatchString(*bucket) {
-			return apierr.New("InvalidS3BucketNameException", "Bucket name %s is not valid: it has 3 to 63 lower case letters, digits, dots and hyphens.", clip(*bucket))
+			return apierr.New("InvalidS3BucketNameException", "Bucket name %s is not valid: it has 3 to 63 lower case letters, digits, dots and hyphens.", apierr.Clip(*bucket))
 		}
 		t.Bucket = *bucket
 	}
 	if prefix != nil {
 		if !prefixForm.MatchString(*prefix) || slices.Contains(strings.Split(*prefix, "/"), "..") {
-			return apierr.New("InvalidS3PrefixException", "The prefix %s is not valid.", clip(*prefix))
+			return apierr.New("InvalidS3PrefixException", "The prefix %s is not valid.", apierr.Clip(*prefix))
 		}
 		t.Prefix = strings.Trim(*prefix, "/")
 	}
@@ -53,11 +54,11 @@ func place(t *model.Trail, bucket, prefix *string) error {
 }
 
 func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*cloudtrail.CreateTrailResponse, error) {
-	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+	if err := refuse(ptr.Val(in.SnsTopicName), ptr.Val(in.KmsKeyId), ptr.Val(in.EnableLogFileValidation), ptr.Val(in.IsOrganizationTrail)); err != nil {
 		return nil, err
 	}
 	if len(*in.Name) < 3 || len(*in.Name) > 128 || !nameForm.MatchString(*in.Name) {
-		return nil, apierr.New("InvalidTrailNameException", "Trail name %s is not valid: it has 3 to 128 letters, digits, periods, underscores and hyphens, and begins and ends with a letter or digit.", clip(*in.Name))
+		return nil, apierr.New("InvalidTrailNameException", "Trail name %s is not valid: it has 3 to 128 letters, digits, periods, underscores and hyphens, and begins and ends with a letter or digit.", apierr.Clip(*in.Name))
 	}
 	if _, err := find(c, *in.Name); err == nil {
 		return nil, apierr.New("TrailAlreadyExistsException", "Trail %s already exists for customer: %s", *in.Name, c.Account)
@@ -66,7 +67,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 		return nil, apierr.New("MaximumNumberOfTrailsExceededException", "User: %s already has %d trails in %s.", c.Account, maxTrails, c.Region)
 	}
 	t := &model.Trail{
-		ID: trailID(c, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, MultiRegion: val(in.IsMultiRegionTrail),
+		ID: trailID(c, *in.Name), Owned: c.Owner(), Name: *in.Name, MultiRegion: ptr.Val(in.IsMultiRegionTrail),
 		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(), Tags: model.Tags{},
 	}
 	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
@@ -88,14 +89,14 @@ func logTo(c *action.Call, t *model.Trail, group, role *string) error {
 	if group == nil {
 		return nil
 	}
-	t.LogGroup, t.LogRole = *group, val(role)
+	t.LogGroup, t.LogRole = *group, ptr.Val(role)
 	switch {
 	case *group == "":
 		t.LogRole = ""
 	case !c.Knows(5):
 		return store.ErrUpgrading
 	case len(t.LogRole) > 2048 || !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, t.LogGroupName())):
-		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group of this account and region.", clip(*group))
+		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group of this account and region.", apierr.Clip(*group))
 	}
 	return nil
 }
@@ -116,7 +117,7 @@ func refuse(topic, key string, digests, organization bool) error {
 }
 
 func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*cloudtrail.UpdateTrailResponse, error) {
-	if err := refuse(val(in.SnsTopicName), val(in.KmsKeyId), val(in.EnableLogFileValidation), val(in.IsOrganizationTrail)); err != nil {
+	if err := refuse(ptr.Val(in.SnsTopicName), ptr.Val(in.KmsKeyId), ptr.Val(in.EnableLogFileValidation), ptr.Val(in.IsOrganizationTrail)); err != nil {
 		return nil, err
 	}
 	next, err := changed(c, *in.Name)
@@ -288,10 +289,10 @@ func (a *API) getEventSelectors(c *action.Call, in *cloudtrail.GetEventSelectors
 // addTo adds tags to others.
 func addTo(tags model.Tags, more []*cloudtrail.Tag) error {
 	for _, t := range more {
-		if *t.Key == "" || len(*t.Key) > 128 || len(val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return apierr.New("InvalidTagParameterException", "The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+		if *t.Key == "" || len(*t.Key) > 128 || len(ptr.Val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
+			return apierr.New("InvalidTagParameterException", "The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
 		}
-		tags[*t.Key] = val(t.Value)
+		tags[*t.Key] = ptr.Val(t.Value)
 	}
 	if len(tags) > 50 {
 		return apierr.New("TagsLimitExceededException", "The trail would have %d tags. The most that it may have is 50.", len(tags))

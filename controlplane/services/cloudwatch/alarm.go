@@ -2,7 +2,6 @@ package cloudwatch
 
 import (
 	"net/http"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -11,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
@@ -48,7 +48,7 @@ func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
 	})
 }
 
-func owned(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
+func owned(c *action.Call) model.Owned { return c.Owner() }
 
 // alarmsNamed is what policies see of alarms.
 func alarmsNamed(c *action.Call, names ...string) (out []wire.Resource) {
@@ -92,7 +92,7 @@ func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (
 	if err != nil {
 		return nil, err
 	}
-	return nil, a.Actions.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: val(in.StateReasonData)})
+	return nil, a.Actions.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: ptr.Val(in.StateReasonData)})
 }
 
 // quiet turns the actions of alarms off or on. Names that are not there are passed over, as CloudWatch does.
@@ -109,28 +109,4 @@ func quiet(c *action.Call, names []string, off bool) error {
 		}
 	}
 	return nil
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// orNil returns a pointer to a text, or nil for none.
-func orNil(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 100 {
-		return string(r[:100]) + "..."
-	}
-	return strings.ToValidUTF8(s, "?")
 }

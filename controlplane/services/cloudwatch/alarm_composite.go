@@ -9,13 +9,15 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarmInput) (*cloudwatch.PutCompositeAlarmResult, error) {
 	row := model.Alarm{
-		Owned: owned(c), Name: *in.AlarmName, Description: val(in.AlarmDescription), Rule: *in.AlarmRule,
+		Owned: owned(c), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Rule: *in.AlarmRule,
 		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
-		Suppressor: nameIn(c, val(in.ActionsSuppressor)), Wait: time.Duration(val(in.ActionsSuppressorWaitPeriod)) * time.Second, Extension: time.Duration(val(in.ActionsSuppressorExtensionPeriod)) * time.Second,
+		Suppressor: nameIn(c, ptr.Val(in.ActionsSuppressor)), Wait: time.Duration(ptr.Val(in.ActionsSuppressorWaitPeriod)) * time.Second, Extension: time.Duration(ptr.Val(in.ActionsSuppressorExtensionPeriod)) * time.Second,
 	}
 	rule, err := alarm.ParseRule(row.Rule)
 	switch {
@@ -31,10 +33,10 @@ func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarm
 	seen := map[string]bool{}
 	for _, name := range names {
 		if alarm.Get(c, row.Owned, name) == nil {
-			return nil, invalid("There is no alarm %s in %s.", clip(name), c.Region)
+			return nil, invalid("There is no alarm %s in %s.", apierr.Clip(name), c.Region)
 		}
 		if path := leads(c, row.Owned, name, row.Name, seen); path != nil {
-			return nil, invalid("The alarm would depend on itself, by way of %s.", clip(strings.Join(path, ", ")))
+			return nil, invalid("The alarm would depend on itself, by way of %s.", apierr.Clip(strings.Join(path, ", ")))
 		}
 	}
 	row.Children = slices.Compact(slices.Sorted(slices.Values(names)))
@@ -61,12 +63,12 @@ func leads(c *action.Call, of model.Owned, from, to string, seen map[string]bool
 
 func toComposite(a *model.Alarm) *cloudwatch.CompositeAlarm {
 	out := &cloudwatch.CompositeAlarm{
-		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: orNil(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured, AlarmRule: &a.Rule,
+		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: ptr.NonZero(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured, AlarmRule: &a.Rule,
 		ActionsEnabled: new(!a.Quiet), OKActions: orEmpty(a.OnOK), AlarmActions: orEmpty(a.OnAlarm), InsufficientDataActions: orEmpty(a.OnNoData),
-		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: orNil(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
+		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: ptr.NonZero(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
 	}
 	if a.Suppressor != "" {
-		out.ActionsSuppressedBy = orNil(a.Held)
+		out.ActionsSuppressedBy = ptr.NonZero(a.Held)
 		out.ActionsSuppressor = new((&model.Alarm{Owned: a.Owned, Name: a.Suppressor}).ARN())
 		out.ActionsSuppressorWaitPeriod, out.ActionsSuppressorExtensionPeriod = new(int64(a.Wait/time.Second)), new(int64(a.Extension/time.Second))
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The two kinds of alarms.
@@ -46,12 +47,12 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 		return nil, err
 	}
 	match := func(a *model.Alarm) bool {
-		does := func(arn string) bool { return strings.HasPrefix(arn, val(in.ActionPrefix)) }
+		does := func(arn string) bool { return strings.HasPrefix(arn, ptr.Val(in.ActionPrefix)) }
 		return (family != nil || slices.Contains(kinds, kindOf(a.Rule != ""))) && (family == nil || family[a.Name]) &&
-			(in.StateValue == nil || a.State == *in.StateValue) && strings.HasPrefix(a.Name, val(in.AlarmNamePrefix)) &&
+			(in.StateValue == nil || a.State == *in.StateValue) && strings.HasPrefix(a.Name, ptr.Val(in.AlarmNamePrefix)) &&
 			(in.ActionPrefix == nil || slices.ContainsFunc(slices.Concat(a.OnOK, a.OnAlarm, a.OnNoData), does))
 	}
-	all := iter.Seq[*model.Alarm](alarm.Of(c, owned(c), max(page.After(), val(in.AlarmNamePrefix))))
+	all := iter.Seq[*model.Alarm](alarm.Of(c, owned(c), max(page.After(), ptr.Val(in.AlarmNamePrefix))))
 	if len(in.AlarmNames) > 0 {
 		all = func(yield func(*model.Alarm) bool) {
 			for _, name := range slices.Compact(slices.Sorted(slices.Values(in.AlarmNames))) {
@@ -92,10 +93,10 @@ func relatives(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (map[string]b
 			return nil, err
 		}
 		for _, name := range rule.Names {
-			if a.Name == val(in.ChildrenOfAlarmName) {
+			if a.Name == ptr.Val(in.ChildrenOfAlarmName) {
 				out[name] = true
 			}
-			if name == val(in.ParentsOfAlarmName) {
+			if name == ptr.Val(in.ParentsOfAlarmName) {
 				out[a.Name] = true
 			}
 		}
@@ -135,11 +136,11 @@ func orEmpty(s []string) []string {
 
 func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 	out := &cloudwatch.MetricAlarm{
-		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: orNil(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured,
+		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: ptr.NonZero(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured,
 		ActionsEnabled: new(!a.Quiet), OKActions: orEmpty(a.OnOK), AlarmActions: orEmpty(a.OnAlarm), InsufficientDataActions: orEmpty(a.OnNoData),
-		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: orNil(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
+		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: ptr.NonZero(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
 		EvaluationPeriods: new(int64(a.N)), Threshold: &a.Limit, ComparisonOperator: &a.Compare,
-		TreatMissingData: orNil(a.Missing), EvaluateLowSampleCountPercentile: orNil(a.Few),
+		TreatMissingData: ptr.NonZero(a.Missing), EvaluateLowSampleCountPercentile: ptr.NonZero(a.Few),
 	}
 	if a.M != a.N {
 		out.DatapointsToAlarm = new(int64(a.M))
@@ -147,7 +148,7 @@ func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 	if len(a.Queries) == 1 && a.Queries[0].ID == "" {
 		q := &a.Queries[0]
 		out.Namespace, out.MetricName, out.Dimensions = &q.Metric.Namespace, &q.Metric.Name, toDimensions(q.Metric.Dimensions)
-		out.Period, out.Unit = new(int64(q.Period)), orNil(q.Unit)
+		out.Period, out.Unit = new(int64(q.Period)), ptr.NonZero(q.Unit)
 		if _, _, extended := metric.Extended(q.Stat); extended {
 			out.ExtendedStatistic = &q.Stat
 		} else {
@@ -170,7 +171,7 @@ func toDimensions(of []model.Dimension) []*cloudwatch.Dimension {
 }
 
 func toQuery(q *model.MetricQuery) *cloudwatch.MetricDataQuery {
-	out := &cloudwatch.MetricDataQuery{Id: &q.ID, Label: orNil(q.Label), ReturnData: new(!q.Hidden)}
+	out := &cloudwatch.MetricDataQuery{Id: &q.ID, Label: ptr.NonZero(q.Label), ReturnData: new(!q.Hidden)}
 	if q.Expression != "" {
 		out.Expression = &q.Expression
 		if q.Period > 0 {
@@ -180,20 +181,20 @@ func toQuery(q *model.MetricQuery) *cloudwatch.MetricDataQuery {
 	}
 	out.MetricStat = &cloudwatch.MetricStat{
 		Metric: &cloudwatch.Metric{Namespace: &q.Metric.Namespace, MetricName: &q.Metric.Name, Dimensions: toDimensions(q.Metric.Dimensions)},
-		Period: new(int64(q.Period)), Stat: &q.Stat, Unit: orNil(q.Unit),
+		Period: new(int64(q.Period)), Stat: &q.Stat, Unit: ptr.NonZero(q.Unit),
 	}
 	return out
 }
 
 func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInput) (*cloudwatch.DescribeAlarmHistoryOutput, error) {
-	page, err := alarmPage(c, "DescribeAlarmHistory"+val(in.ScanBy), in.MaxRecords, in.NextToken)
+	page, err := alarmPage(c, "DescribeAlarmHistory"+ptr.Val(in.ScanBy), in.MaxRecords, in.NextToken)
 	if err != nil {
 		return nil, err
 	}
 	var rows []*model.AlarmHistory
 	take := func(h *model.AlarmHistory) {
 		if (in.HistoryItemType == nil || h.Kind == *in.HistoryItemType) && (len(in.AlarmTypes) == 0 || slices.Contains(in.AlarmTypes, kindOf(h.Composite))) &&
-			!h.At.Before(val(in.StartDate)) && (in.EndDate == nil || !h.At.After(*in.EndDate)) {
+			!h.At.Before(ptr.Val(in.StartDate)) && (in.EndDate == nil || !h.At.After(*in.EndDate)) {
 			rows = append(rows, h)
 		}
 	}
@@ -210,7 +211,7 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 		}
 	}
 	// The newest come first unless the request says otherwise, while a page's keys go up.
-	newestFirst := val(in.ScanBy) != "TimestampAscending"
+	newestFirst := ptr.Val(in.ScanBy) != "TimestampAscending"
 	if newestFirst {
 		slices.Reverse(rows)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
@@ -32,8 +33,8 @@ var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
 
 func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput) (*cloudwatch.PutMetricAlarmResult, error) {
 	row := model.Alarm{
-		Owned: owned(c), Name: *in.AlarmName, Description: val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: val(in.Threshold),
-		N: int(*in.EvaluationPeriods), M: int(val(in.DatapointsToAlarm)), Missing: val(in.TreatMissingData), Few: val(in.EvaluateLowSampleCountPercentile),
+		Owned: owned(c), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: ptr.Val(in.Threshold),
+		N: int(*in.EvaluationPeriods), M: int(ptr.Val(in.DatapointsToAlarm)), Missing: ptr.Val(in.TreatMissingData), Few: ptr.Val(in.EvaluateLowSampleCountPercentile),
 		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
 	}
 	var err error
@@ -64,9 +65,9 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 	case row.N > maxWeek/longest || longest < 3600 && row.N > maxDay/longest:
 		return nil, invalid("EvaluationPeriods times Period is more than a day, or a week for periods of an hour and more.")
 	case !slices.Contains([]string{"", "missing", "ignore", "breaching", "notBreaching"}, row.Missing):
-		return nil, invalid("TreatMissingData is %q. It can be missing, ignore, breaching or notBreaching.", clip(row.Missing))
+		return nil, invalid("TreatMissingData is %q. It can be missing, ignore, breaching or notBreaching.", apierr.Clip(row.Missing))
 	case !slices.Contains([]string{"", "evaluate", "ignore"}, row.Few):
-		return nil, invalid("EvaluateLowSampleCountPercentile is %q. It can be evaluate or ignore.", clip(row.Few))
+		return nil, invalid("EvaluateLowSampleCountPercentile is %q. It can be evaluate or ignore.", apierr.Clip(row.Few))
 	}
 	return nil, a.keep(c, row, in.Tags)
 }
@@ -80,7 +81,7 @@ func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) erro
 	}
 	old := alarm.Get(c, row.Owned, row.Name)
 	if old != nil && (old.Rule == "") != (row.Rule == "") {
-		return invalid("%s is an alarm of the other kind. Delete it first, or take another name.", clip(row.Name))
+		return invalid("%s is an alarm of the other kind. Delete it first, or take another name.", apierr.Clip(row.Name))
 	}
 	if old == nil {
 		var err error
@@ -93,7 +94,7 @@ func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) erro
 
 // watchedMetric is the query of an alarm on one metric.
 func watchedMetric(in *cloudwatch.PutMetricAlarmInput) ([]model.MetricQuery, error) {
-	stat := val(in.Statistic) + val(in.ExtendedStatistic)
+	stat := ptr.Val(in.Statistic) + ptr.Val(in.ExtendedStatistic)
 	switch {
 	case in.MetricName == nil || in.Namespace == nil:
 		return nil, invalid("An alarm needs Namespace and MetricName, or Metrics.")
@@ -102,7 +103,7 @@ func watchedMetric(in *cloudwatch.PutMetricAlarmInput) ([]model.MetricQuery, err
 	case (in.Statistic == nil) == (in.ExtendedStatistic == nil):
 		return nil, invalid("An alarm on a metric needs either a Statistic or an ExtendedStatistic.")
 	}
-	q := model.MetricQuery{Metric: metricOf(*in.Namespace, *in.MetricName, in.Dimensions), Stat: stat, Unit: val(in.Unit), Period: int(*in.Period)}
+	q := model.MetricQuery{Metric: metricOf(*in.Namespace, *in.MetricName, in.Dimensions), Stat: stat, Unit: ptr.Val(in.Unit), Period: int(*in.Period)}
 	return []model.MetricQuery{q}, checkStat(q)
 }
 
@@ -120,7 +121,7 @@ func checkStat(q model.MetricQuery) error {
 	_, _, extended := metric.Extended(q.Stat)
 	switch {
 	case !simple && !extended:
-		return invalid("The statistic %q is not known. It can be SampleCount, Average, Sum, Minimum, Maximum, or such as p99, tm90, wm90, tc90 and ts90.", clip(q.Stat))
+		return invalid("The statistic %q is not known. It can be SampleCount, Average, Sum, Minimum, Maximum, or such as p99, tm90, wm90, tc90 and ts90.", apierr.Clip(q.Stat))
 	case !goodPeriod(q.Period):
 		return invalid("A Period is 1, 5, 10, 20 or 30 seconds or a multiple of 60, and not %d.", q.Period)
 	}
@@ -162,10 +163,10 @@ func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuer
 	}
 	seen := map[string]bool{}
 	for _, x := range in {
-		q := model.MetricQuery{ID: *x.Id, Expression: val(x.Expression), Label: val(x.Label), Period: int(val(x.Period)), Hidden: x.ReturnData != nil && !*x.ReturnData}
+		q := model.MetricQuery{ID: *x.Id, Expression: ptr.Val(x.Expression), Label: ptr.Val(x.Label), Period: int(ptr.Val(x.Period)), Hidden: x.ReturnData != nil && !*x.ReturnData}
 		switch {
 		case !queryID.MatchString(q.ID):
-			return nil, invalid("The Id %q is not valid: it begins with a lower-case letter, and has letters, digits and underscores.", clip(q.ID))
+			return nil, invalid("The Id %q is not valid: it begins with a lower-case letter, and has letters, digits and underscores.", apierr.Clip(q.ID))
 		case seen[q.ID]:
 			return nil, invalid("Two queries have the Id %s.", q.ID)
 		case q.Expression != "" && (x.MetricStat != nil || len(q.Expression) > maxExpression || x.Period != nil && !goodPeriod(q.Period)):
@@ -179,7 +180,7 @@ func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuer
 		seen[q.ID] = true
 		s := x.MetricStat
 		q.Metric = metricOf(*s.Metric.Namespace, *s.Metric.MetricName, s.Metric.Dimensions)
-		q.Stat, q.Unit, q.Period = *s.Stat, val(s.Unit), int(*s.Period)
+		q.Stat, q.Unit, q.Period = *s.Stat, ptr.Val(s.Unit), int(*s.Period)
 		if err := checkStat(q); err != nil {
 			return nil, err
 		}
@@ -193,7 +194,7 @@ func withTags(have model.Tags, more []*cloudwatch.Tag) (model.Tags, error) {
 	out := have.Clone()
 	for _, t := range more {
 		if *t.Key == "" || len(*t.Key) > 128 || len(*t.Value) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return nil, invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+			return nil, invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
 		}
 		out[*t.Key] = *t.Value
 	}

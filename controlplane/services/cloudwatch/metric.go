@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // What one request may ask for.
@@ -73,7 +74,7 @@ func (a *api) getMetricStatistics(c *action.Call, in *cloudwatch.GetMetricStatis
 	}
 	for _, stat := range in.ExtendedStatistics {
 		if _, _, ok := metric.Extended(stat); !ok {
-			return nil, badValue("The extended statistic %q is not known. It can be such as p99, tm90, wm90, tc90 and ts90.", clip(stat))
+			return nil, badValue("The extended statistic %q is not known. It can be such as p99, tm90, wm90, tc90 and ts90.", apierr.Clip(stat))
 		}
 	}
 	from := firstPeriod(*in.StartTime, period)
@@ -83,7 +84,7 @@ func (a *api) getMetricStatistics(c *action.Call, in *cloudwatch.GetMetricStatis
 	}
 	units := map[string]bool{}
 	for _, s := range series {
-		units[cmp.Or(val(in.Unit), s.Unit)] = true
+		units[cmp.Or(ptr.Val(in.Unit), s.Unit)] = true
 	}
 	out := &cloudwatch.GetMetricStatisticsOutput{Label: in.MetricName, Datapoints: []*cloudwatch.Datapoint{}}
 	for _, unit := range slices.Sorted(maps.Keys(units)) {
@@ -159,11 +160,11 @@ func (a *api) getMetricData(c *action.Call, in *cloudwatch.GetMetricDataInput) (
 
 // pageOfTimes returns the times that a page shows, in its order. A token is the last time of the page before.
 func pageOfTimes(in *cloudwatch.GetMetricDataInput, asked []model.MetricQuery, lines map[string][]metric.Line) (times []int64, more bool, err error) {
-	after, err := strconv.ParseInt(cmp.Or(val(in.NextToken), "0"), 10, 64)
+	after, err := strconv.ParseInt(cmp.Or(ptr.Val(in.NextToken), "0"), 10, 64)
 	if err != nil {
 		return nil, false, apierr.New("InvalidNextToken", "The NextToken is not valid. Use that of the answer before, unchanged.")
 	}
-	ascending, points := val(in.ScanBy) == "TimestampAscending", map[int64]int64{}
+	ascending, points := ptr.Val(in.ScanBy) == "TimestampAscending", map[int64]int64{}
 	for _, q := range asked {
 		for _, l := range lines[q.ID] {
 			for at := range l.Values {
@@ -176,7 +177,7 @@ func pageOfTimes(in *cloudwatch.GetMetricDataInput, asked []model.MetricQuery, l
 	if times = slices.Sorted(maps.Keys(points)); !ascending {
 		slices.Reverse(times)
 	}
-	room := min(cmp.Or(val(in.MaxDatapoints), maxPoints), maxPoints)
+	room := min(cmp.Or(ptr.Val(in.MaxDatapoints), maxPoints), maxPoints)
 	for i, at := range times {
 		if room -= points[at]; room < 0 && i > 0 {
 			return times[:i], true, nil
@@ -197,7 +198,7 @@ func (a *api) listMetrics(c *action.Call, in *cloudwatch.ListMetricsInput) (*clo
 	if in.RecentlyActive != nil {
 		since = 3 * time.Hour
 	}
-	all, err := a.Metrics.List(c, owned(c), val(in.Namespace), val(in.MetricName), time.Now().Add(-since))
+	all, err := a.Metrics.List(c, owned(c), ptr.Val(in.Namespace), ptr.Val(in.MetricName), time.Now().Add(-since))
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // What one PutMetricData may have.
@@ -44,7 +45,7 @@ func (a *api) putMetricData(c *action.Call, in *cloudwatch.PutMetricDataInput) (
 	}
 	var series []metric.Series
 	for i, d := range in.MetricData {
-		s := metric.Series{Owner: owned(c), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(val(d.Unit), "None")}
+		s := metric.Series{Owner: owned(c), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(ptr.Val(d.Unit), "None")}
 		err := checkMetric(s.Metric)
 		if err == nil {
 			s.Samples, err = samplesOf(d, fmt.Sprint("MetricData.member.", i+1), time.Now())
@@ -64,13 +65,13 @@ func checkMetric(m model.Metric) error {
 	names := []string{m.Namespace, m.Name}
 	for i, d := range m.Dimensions {
 		if i > 0 && m.Dimensions[i-1].Name == d.Name {
-			return badValue("The dimension %q is there twice.", clip(d.Name))
+			return badValue("The dimension %q is there twice.", apierr.Clip(d.Name))
 		}
 		names = append(names, d.Name, d.Value)
 	}
 	for _, name := range names {
 		if strings.TrimSpace(name) == "" || len(name) > 1024 || strings.ContainsFunc(name, unicode.IsControl) {
-			return badValue("%q cannot be a part of a metric's name: it is empty, too long, or has control characters.", clip(name))
+			return badValue("%q cannot be a part of a metric's name: it is empty, too long, or has control characters.", apierr.Clip(name))
 		}
 	}
 	if len(m.Dimensions) > 30 {
@@ -81,8 +82,8 @@ func checkMetric(m model.Metric) error {
 
 // samplesOf checks a datum, which a message calls by its place.
 func samplesOf(d *cloudwatch.MetricDatum, place string, now time.Time) (out []metric.Sample, err error) {
-	at := cmp.Or(val(d.Timestamp), now)
-	switch resolution := cmp.Or(val(d.StorageResolution), 60); {
+	at := cmp.Or(ptr.Val(d.Timestamp), now)
+	switch resolution := cmp.Or(ptr.Val(d.StorageResolution), 60); {
 	case at.Before(now.Add(-metric.MaxAge)):
 		return nil, badValue("The parameter %s.Timestamp must specify a time within the past two weeks.", place)
 	case at.After(now.Add(metric.MaxAhead)):

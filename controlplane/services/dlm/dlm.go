@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Register adds the actions to a registry.
@@ -76,7 +77,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 }
 
 func arn(c *action.Call, id string) string {
-	return "arn:aws:dlm:" + c.Region + ":" + c.Account + ":policy/" + id
+	return c.ARN("dlm", "policy/"+id)
 }
 
 // idOf returns the id of a policy by its ARN, or something that none has.
@@ -84,14 +85,6 @@ func idOf(c *action.Call, name string) string { return strings.TrimPrefix(name, 
 
 func invalid(format string, args ...any) error {
 	return apierr.New("InvalidRequestException", format, args...)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 func find(c *action.Call, id string) (*model.LifecyclePolicy, error) {
@@ -147,8 +140,8 @@ func createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) (*dlm.Cr
 		return nil, apierr.WithStatus(http.StatusTooManyRequests, "LimitExceededException", "The account has %d lifecycle policies in this region, which is the most that it may have.", n)
 	}
 	p := &model.LifecyclePolicy{
-		ID: ids.New(idPrefix), Owned: model.Owned{Account: c.Account, Region: c.Region}, Description: *in.Description, Role: *in.ExecutionRoleArn,
-		Enabled: *in.State == dlm.SettablePolicyStateValuesENABLED, Default: val(in.DefaultPolicy), Created: c.Now(), Modified: c.Now(), Tags: model.Tags{},
+		ID: ids.New(idPrefix), Owned: c.Owner(), Description: *in.Description, Role: *in.ExecutionRoleArn,
+		Enabled: *in.State == dlm.SettablePolicyStateValuesENABLED, Default: ptr.Val(in.DefaultPolicy), Created: c.Now(), Modified: c.Now(), Tags: model.Tags{},
 	}
 	for k, v := range in.Tags {
 		p.Tags[k] = v
@@ -253,14 +246,14 @@ func getPolicies(c *action.Call, in *dlm.GetLifecyclePoliciesRequest) (*dlm.GetL
 func wanted(p *model.LifecyclePolicy, d *dlm.PolicyDetails, in *dlm.GetLifecyclePoliciesRequest) bool {
 	among := func(tags []*dlm.Tag) func(string) bool {
 		return func(pair string) bool {
-			return slices.ContainsFunc(tags, func(t *dlm.Tag) bool { return val(t.Key)+"="+val(t.Value) == pair })
+			return slices.ContainsFunc(tags, func(t *dlm.Tag) bool { return ptr.Val(t.Key)+"="+ptr.Val(t.Value) == pair })
 		}
 	}
 	var added []*dlm.Tag
 	for _, s := range d.Schedules {
 		added = append(added, s.TagsToAdd...)
 	}
-	switch kind := val(in.DefaultPolicyType); {
+	switch kind := ptr.Val(in.DefaultPolicyType); {
 	case len(in.PolicyIds) > 0 && !slices.Contains(in.PolicyIds, p.ID),
 		in.State != nil && *in.State != state(p),
 		len(in.ResourceTypes) > 0 && !slices.ContainsFunc(in.ResourceTypes, func(t string) bool { return slices.Contains(d.ResourceTypes, t) }),
@@ -295,7 +288,7 @@ func updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) (*dlm.Up
 		return nil, err
 	}
 	if in.PolicyDetails != nil {
-		if t := in.PolicyDetails.PolicyType; t != nil && val(d.PolicyType) != *t {
+		if t := in.PolicyDetails.PolicyType; t != nil && ptr.Val(d.PolicyType) != *t {
 			return nil, invalid("The PolicyType of a policy cannot be changed: make another policy.")
 		}
 		d = in.PolicyDetails

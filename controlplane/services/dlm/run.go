@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // What policies make has these tags, by which they find it again.
@@ -202,15 +203,15 @@ func rowsOf[R any](r store.Reader, t *store.Table[R], account string) iter.Seq[*
 // tagged reports whether something has one of some tags.
 func tagged(tags model.Tags, wanted []*dlm.Tag) bool {
 	return slices.ContainsFunc(wanted, func(t *dlm.Tag) bool {
-		v, ok := tags[val(t.Key)]
-		return ok && v == val(t.Value)
+		v, ok := tags[ptr.Val(t.Key)]
+		return ok && v == ptr.Val(t.Value)
 	})
 }
 
 // excluded reports whether a default policy passes something over.
 func excluded(d *dlm.PolicyDetails, tags model.Tags, volumeType string, root bool) bool {
 	e := d.Exclusions
-	return e != nil && (tagged(tags, e.ExcludeTags) || root && val(e.ExcludeBootVolumes) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
+	return e != nil && (tagged(tags, e.ExcludeTags) || root && ptr.Val(e.ExcludeBootVolumes) || slices.Contains(e.ExcludeVolumeTypes, volumeType))
 }
 
 // run is what a policy does in a transaction.
@@ -252,7 +253,7 @@ func call[Out any](r *Runner, x *run, of model.Owned, name string, in wire.Input
 // make makes what a schedule says of one target.
 func (r *Runner) make(x *run, of *target) error {
 	tags := x.s.tagsFor(of.id, x.tx.Now())
-	if val(x.s.CopyTags) && (len(x.d.ResourceTypes) == 0 || x.d.ResourceTypes[0] == "VOLUME" || *x.d.PolicyType == ofImages) {
+	if ptr.Val(x.s.CopyTags) && (len(x.d.ResourceTypes) == 0 || x.d.ResourceTypes[0] == "VOLUME" || *x.d.PolicyType == ofImages) {
 		for k, v := range of.tags {
 			if _, ok := tags[k]; !ok && !reserved(k) {
 				tags[k] = v
@@ -284,7 +285,7 @@ func orTrue(p *bool) bool { return p == nil || *p }
 // makeOfInstance makes snapshots of an instance's volumes at one moment.
 func (r *Runner) makeOfInstance(x *run, of *target, words string, tags model.Tags) error {
 	in := &gen.CreateSnapshotsRequest{InstanceSpecification: &gen.InstanceSpecification{InstanceId: &of.id}, Description: &words, TagSpecifications: specs("snapshot", tags)}
-	if val(x.s.CopyTags) {
+	if ptr.Val(x.s.CopyTags) {
 		in.CopyTagsFromSource = new("volume")
 	}
 	if p := x.d.Parameters; p != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The kinds of policies that are carried out.
@@ -45,7 +46,7 @@ func check(d *dlm.PolicyDetails, simple bool) error {
 		return nil
 	}
 	switch {
-	case d.ResourceType != nil || val(d.PolicyLanguage) == "SIMPLIFIED":
+	case d.ResourceType != nil || ptr.Val(d.PolicyLanguage) == "SIMPLIFIED":
 		return invalid("ResourceType and the PolicyLanguage SIMPLIFIED are for default policies.")
 	case len(d.ResourceTypes) != 1:
 		return invalid("The policy needs one ResourceType: VOLUME or INSTANCE.")
@@ -80,18 +81,18 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 		return invalid("The schedule '%s' needs a CreateRule.", *s.Name)
 	case s.RetainRule == nil:
 		return invalid("The schedule '%s' needs a RetainRule.", *s.Name)
-	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD":
+	case len(s.CrossRegionCopyRules) > 0 || s.FastRestoreRule != nil || s.ArchiveRule != nil || s.DeprecateRule != nil || len(s.CreateRule.Scripts) > 0 || ptr.Val(s.CreateRule.Location) != "" && *s.CreateRule.Location != "CLOUD":
 		return invalid("The schedule '%s': CrossRegionCopyRules, FastRestoreRule, ArchiveRule, DeprecateRule, Scripts and other Locations than CLOUD are not supported here.", *s.Name)
 	case len(s.VariableTags) > 0 && on != "INSTANCE":
 		return invalid("The schedule '%s': VariableTags are for policies on instances.", *s.Name)
 	}
 	for _, t := range s.VariableTags {
-		if v := val(t.Value); v != "$(instance-id)" && v != "$(timestamp)" {
+		if v := ptr.Val(t.Value); v != "$(instance-id)" && v != "$(timestamp)" {
 			return invalid("The schedule '%s': the value of a variable tag is $(instance-id) or $(timestamp).", *s.Name)
 		}
 	}
 	r := s.RetainRule
-	if byAge := r.Interval != nil || r.IntervalUnit != nil; byAge == (r.Count != nil) || byAge && (val(r.Interval) < 1 || r.IntervalUnit == nil) || r.Count != nil && (*r.Count < 1 || *r.Count > 1000) {
+	if byAge := r.Interval != nil || r.IntervalUnit != nil; byAge == (r.Count != nil) || byAge && (ptr.Val(r.Interval) < 1 || r.IntervalUnit == nil) || r.Count != nil && (*r.Count < 1 || *r.Count > 1000) {
 		return invalid("The schedule '%s': a RetainRule has a Count from 1 to 1000, or an Interval with its IntervalUnit.", *s.Name)
 	}
 	if _, err := next(s.CreateRule, time.Unix(0, 0)); err != nil {
@@ -119,8 +120,8 @@ func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
 		}
 		return c.next(after), nil
 	}
-	hours := val(r.Interval)
-	if !slices.Contains([]int64{1, 2, 3, 4, 6, 8, 12, 24}, hours) || val(r.IntervalUnit) != "HOURS" {
+	hours := ptr.Val(r.Interval)
+	if !slices.Contains([]int64{1, 2, 3, 4, 6, 8, 12, 24}, hours) || ptr.Val(r.IntervalUnit) != "HOURS" {
 		return time.Time{}, invalid("The Interval of a CreateRule is 1, 2, 3, 4, 6, 8, 12 or 24 HOURS.")
 	}
 	begins := 9 * time.Hour
@@ -188,8 +189,8 @@ func Begin(d *dlm.PolicyDetails, now time.Time) ([]model.PolicyRun, error) {
 
 // expires returns when something that a schedule made is deleted for its age; ok is false where the count decides.
 func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
-	n := int(val(s.RetainRule.Interval))
-	switch val(s.RetainRule.IntervalUnit) {
+	n := int(ptr.Val(s.RetainRule.Interval))
+	switch ptr.Val(s.RetainRule.IntervalUnit) {
 	case "DAYS":
 		return made.AddDate(0, 0, n), true
 	case "WEEKS":
@@ -206,10 +207,10 @@ func (s schedule) expires(made time.Time) (at time.Time, ok bool) {
 func (s schedule) tagsFor(instance string, now time.Time) model.Tags {
 	out := model.Tags{}
 	for _, t := range s.TagsToAdd {
-		out[val(t.Key)] = val(t.Value)
+		out[ptr.Val(t.Key)] = ptr.Val(t.Value)
 	}
 	for _, t := range s.VariableTags {
-		out[val(t.Key)] = strings.NewReplacer("$(instance-id)", instance, "$(timestamp)", now.UTC().Format("2006-01-02T15:04:05Z")).Replace(val(t.Value))
+		out[ptr.Val(t.Key)] = strings.NewReplacer("$(instance-id)", instance, "$(timestamp)", now.UTC().Format("2006-01-02T15:04:05Z")).Replace(ptr.Val(t.Value))
 	}
 	return out
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -78,8 +79,8 @@ func registerResources(r *wire.Registry[*action.Call]) {
 	wire.Resources(r, "ebs:StartSnapshot", func(c *action.Call, in *ebs.StartSnapshotRequest) []wire.Resource {
 		res := wire.Resource{ARN: "arn:aws:ec2:" + c.Region + "::snapshot/*", Keys: map[string][]string{}}
 		for _, t := range in.Tags {
-			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
-			res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
+			res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 		}
 		if in.ParentSnapshotId != nil {
 			res.Keys["ebs:ParentSnapshot"] = []string{"arn:aws:ec2:" + c.Region + "::snapshot/" + *in.ParentSnapshotId}
@@ -95,14 +96,6 @@ func invalid(format string, args ...any) error {
 // unavailable is for what a host could not do: clients try again.
 func unavailable(id string, err error) error {
 	return apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "The blocks of the snapshot '%s' are out of reach: %v", id, err)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 // readable returns a snapshot whose blocks the caller may read.

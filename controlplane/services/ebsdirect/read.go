@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -37,7 +38,7 @@ type page struct {
 
 // pageOf reads it. A token is where to go on, and of which list.
 func pageOf(list string, next *string, most, start *int64) (page, error) {
-	p := page{from: val(start), limit: mostBlocks}
+	p := page{from: ptr.Val(start), limit: mostBlocks}
 	if most != nil {
 		p.limit = int32(min(max(*most, leastBlocks), mostBlocks))
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -39,17 +40,17 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		return nil, invalid("A Timeout of %d minutes is not between %d and %d.", wait, minPatience, maxPatience)
 	case in.ParentSnapshotId != nil && (in.Encrypted != nil || in.KmsKeyArn != nil):
 		return nil, invalid("Encrypted and KmsKeyArn are the parent snapshot's: leave them out with ParentSnapshotId.")
-	case in.KmsKeyArn != nil && !val(in.Encrypted):
+	case in.KmsKeyArn != nil && !ptr.Val(in.Encrypted):
 		return nil, invalid("KmsKeyArn is for snapshots that are Encrypted.")
 	case len(in.Tags) > maxTags:
 		return nil, invalid("The request has %d tags. A snapshot can have %d.", len(in.Tags), maxTags)
 	}
 	s := model.Snapshot{
-		Owned: model.Owned{Account: c.Account, Region: c.Region}, SizeGiB: int(*in.VolumeSize), Description: val(in.Description), Tags: model.Tags{},
+		Owned: c.Owner(), SizeGiB: int(*in.VolumeSize), Description: ptr.Val(in.Description), Tags: model.Tags{},
 		Upload: model.SnapshotUpload{Patience: time.Duration(wait) * time.Minute},
 	}
 	for _, t := range in.Tags {
-		s.Tags[val(t.Key)] = val(t.Value)
+		s.Tags[ptr.Val(t.Key)] = ptr.Val(t.Value)
 	}
 	open := 0
 	for x := range store.Snapshots.By(c, "open", "open") {

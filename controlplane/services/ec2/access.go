@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // access says, for each action, on which types of resources policies decide it (Service
@@ -137,7 +138,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		case t[0] == '+':
 			r.makes(t[1:], nil)
 		case t[0] == '?':
-			if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return s != nil && val(s.ResourceType) == t[1:] }) {
+			if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return s != nil && ptr.Val(s.ResourceType) == t[1:] }) {
 				r.makes(t[1:], nil)
 			}
 		case t == "*":
@@ -176,7 +177,7 @@ func nested(in wire.Input) (out []string) {
 	if in, ok := in.(*gen.ModifySecurityGroupRulesRequest); ok {
 		for _, u := range in.SecurityGroupRules {
 			if u != nil && u.SecurityGroupRule != nil {
-				out = append(out, val(u.SecurityGroupRuleId), val(u.SecurityGroupRule.PrefixListId))
+				out = append(out, ptr.Val(u.SecurityGroupRuleId), ptr.Val(u.SecurityGroupRule.PrefixListId))
 			}
 		}
 	}
@@ -227,7 +228,7 @@ func behind(c *action.Call, id string) (out []string) {
 func (r *accessOf) field(name string) string {
 	if f := r.in.FieldByName(name); f.IsValid() {
 		if s, ok := f.Interface().(*string); ok {
-			return val(s)
+			return ptr.Val(s)
 		}
 	}
 	return ""
@@ -296,8 +297,8 @@ func (r *accessOf) tagged(in wire.Input) {
 func requested(tags []*gen.Tag) map[string][]string {
 	keys := map[string][]string{}
 	for _, t := range tags {
-		keys["aws:TagKeys"] = append(keys["aws:TagKeys"], val(t.Key))
-		keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+		keys["aws:TagKeys"] = append(keys["aws:TagKeys"], ptr.Val(t.Key))
+		keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 	}
 	return keys
 }
@@ -307,7 +308,7 @@ func (r *accessOf) makes(resourceType string, keys map[string][]string) {
 	all := map[string][]string{}
 	maps.Copy(all, keys)
 	for _, s := range r.tags {
-		if s != nil && val(s.ResourceType) == resourceType {
+		if s != nil && ptr.Val(s.ResourceType) == resourceType {
 			maps.Copy(all, requested(s.Tags))
 		}
 	}
@@ -365,7 +366,7 @@ func (r *accessOf) describe(resourceType, id string, keys map[string][]string) s
 		if id == "" {
 			return ""
 		}
-		return "arn:aws:ec2:" + r.Region + ":" + r.Account + ":" + resourceType + "/" + id
+		return r.ARN("ec2", resourceType+"/"+id)
 	}
 	switch resourceType {
 	case "instance":
@@ -491,7 +492,7 @@ func (a *API) launchAccess(r *accessOf, in *gen.RunInstancesRequest) {
 		zone = l.zones[0]
 	}
 	common := map[string][]string{
-		"ec2:InstanceType": {l.instanceType.Name}, "ec2:Tenancy": {orText(l.place.Tenancy, "default")}, "ec2:RootDeviceType": {"ebs"}, "ec2:EbsOptimized": {strconv.FormatBool(val(in.EbsOptimized))},
+		"ec2:InstanceType": {l.instanceType.Name}, "ec2:Tenancy": {orText(l.place.Tenancy, "default")}, "ec2:RootDeviceType": {"ebs"}, "ec2:EbsOptimized": {strconv.FormatBool(ptr.Val(in.EbsOptimized))},
 		"ec2:MetadataHttpTokens": {l.metadata.HTTPTokens}, "ec2:MetadataHttpEndpoint": {l.metadata.HTTPEndpoint}, "ec2:MetadataHttpPutResponseHopLimit": {strconv.Itoa(l.metadata.HopLimit)},
 	}
 	if zone != "" {
@@ -514,7 +515,7 @@ func (a *API) launchAccess(r *accessOf, in *gen.RunInstancesRequest) {
 	}
 	for _, m := range in.BlockDeviceMappings {
 		if m != nil && m.Ebs != nil {
-			r.texts = append(r.texts, val(m.Ebs.SnapshotId))
+			r.texts = append(r.texts, ptr.Val(m.Ebs.SnapshotId))
 		}
 	}
 	for _, zone := range l.zones { // without a subnet in the request it will be one of theirs
@@ -529,8 +530,8 @@ func (a *API) launchAccess(r *accessOf, in *gen.RunInstancesRequest) {
 				r.texts = append(append(r.texts, n.existing.ID), n.existing.Groups...)
 				continue
 			}
-			keys := map[string][]string{"ec2:AvailabilityZone": {n.subnet.Zone}, "ec2:AssociatePublicIpAddress": {strconv.FormatBool(orDefault(n.public, n.subnet.MapPublicIP))},
-				"ec2:Subnet": {"arn:aws:ec2:" + r.Region + ":" + r.Account + ":subnet/" + n.subnet.ID}, "ec2:Vpc": {"arn:aws:ec2:" + r.Region + ":" + r.Account + ":vpc/" + n.subnet.VPC}}
+			keys := map[string][]string{"ec2:AvailabilityZone": {n.subnet.Zone}, "ec2:AssociatePublicIpAddress": {strconv.FormatBool(ptr.Or(n.public, n.subnet.MapPublicIP))},
+				"ec2:Subnet": {r.ARN("ec2", "subnet/"+n.subnet.ID)}, "ec2:Vpc": {r.ARN("ec2", "vpc/"+n.subnet.VPC)}}
 			r.makes("network-interface", keys)
 		}
 	}

@@ -43,7 +43,7 @@ var accountAttributes = []accountAttribute{
 func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountAttributesRequest) (*gen.DescribeAccountAttributesResult, error) {
 	for _, name := range in.AttributeNames {
 		if !slices.ContainsFunc(accountAttributes, func(at accountAttribute) bool { return at.name == name }) {
-			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attributeName is invalid. Unknown attribute.", clip(name))
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attributeName is invalid. Unknown attribute.", apierr.Clip(name))
 		}
 	}
 	out := &gen.DescribeAccountAttributesResult{AccountAttributes: []*gen.AccountAttribute{}}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerAddresses(r *wire.Registry[*action.Call]) {
@@ -66,15 +67,15 @@ func checkAllocateAddress(in *gen.AllocateAddressRequest) error {
 	case in.CustomerOwnedIpv4Pool != nil:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: customer-owned address pools.")
 	case in.PublicIpv4Pool != nil && *in.PublicIpv4Pool != poolOwner && !strings.HasPrefix(*in.PublicIpv4Pool, "ipv4pool-"):
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter publicIpv4Pool is invalid. Expecting 'ipv4pool-...' or '%s'.", clip(*in.PublicIpv4Pool), poolOwner)
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter publicIpv4Pool is invalid. Expecting 'ipv4pool-...' or '%s'.", apierr.Clip(*in.PublicIpv4Pool), poolOwner)
 	case in.PublicIpv4Pool != nil && *in.PublicIpv4Pool != poolOwner:
-		return apierr.New("InvalidPublicIpv4PoolID.NotFound", "The pool ID '%s' does not exist.", clip(*in.PublicIpv4Pool))
+		return apierr.New("InvalidPublicIpv4PoolID.NotFound", "The pool ID '%s' does not exist.", apierr.Clip(*in.PublicIpv4Pool))
 	case in.Domain != nil && *in.Domain != domainVPC:
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter domain is invalid. There is no EC2-Classic; use 'vpc'.", clip(*in.Domain))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter domain is invalid. There is no EC2-Classic; use 'vpc'.", apierr.Clip(*in.Domain))
 	}
 	if in.Address != nil {
 		if a, err := netip.ParseAddr(*in.Address); err != nil || !a.Is4() {
-			return apierr.New("InvalidParameterValue", "Value (%s) for parameter address is invalid. It is not a valid IPv4 address.", clip(*in.Address))
+			return apierr.New("InvalidParameterValue", "Value (%s) for parameter address is invalid. It is not a valid IPv4 address.", apierr.Clip(*in.Address))
 		}
 	}
 	_, err := parseTagSpecs(in.TagSpecifications, "elastic-ip")
@@ -86,7 +87,7 @@ func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*
 		return nil, err
 	}
 	if in.NetworkBorderGroup != nil && *in.NetworkBorderGroup != c.Region {
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter networkBorderGroup is invalid. Expecting the region, %s.", clip(*in.NetworkBorderGroup), c.Region)
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter networkBorderGroup is invalid. Expecting the region, %s.", apierr.Clip(*in.NetworkBorderGroup), c.Region)
 	}
 	tags, err := parseTagSpecs(in.TagSpecifications, "elastic-ip")
 	if err != nil {
@@ -103,7 +104,7 @@ func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*
 	} else if ip, err = lifecycle.PickPublicAddress(c.Tx, a.deps.PublicPool); err != nil {
 		return nil, apierr.New("InsufficientAddressCapacity", "There is no free public address: %v.", err)
 	}
-	e := &model.ElasticIP{ID: ids.New(ids.Address), Owned: owner(c), PublicIP: ip, Created: c.Now(), Tags: tags["elastic-ip"].Clone()}
+	e := &model.ElasticIP{ID: ids.New(ids.Address), Owned: c.Owner(), PublicIP: ip, Created: c.Now(), Tags: tags["elastic-ip"].Clone()}
 	return &gen.AllocateAddressResult{
 		AllocationId: &e.ID, PublicIp: new(ip.String()), Domain: new(domainVPC), PublicIpv4Pool: new(poolOwner), NetworkBorderGroup: &e.Region,
 	}, store.ElasticIPs.Put(c.Tx, e)
@@ -136,7 +137,7 @@ func addressOf(c *action.Call, id, public *string) (*model.ElasticIP, error) {
 }
 
 func noAddress(public string) error {
-	return apierr.New("InvalidAddress.NotFound", "Address '%s' not found.", clip(public))
+	return apierr.New("InvalidAddress.NotFound", "Address '%s' not found.", apierr.Clip(public))
 }
 
 // addressTarget finds the interface that an Elastic IP is to go to.
@@ -173,7 +174,7 @@ func (a *API) associateAddress(c *action.Call, in *gen.AssociateAddressRequest) 
 	if in.PrivateIpAddress != nil {
 		private, _ = netip.ParseAddr(*in.PrivateIpAddress)
 	}
-	may := orDefault(in.AllowReassociation, true)
+	may := ptr.Or(in.AllowReassociation, true)
 	switch {
 	case !slices.Contains(eni.PrivateIPs(), private):
 		return nil, apierr.New("InvalidParameterValue", "The private address %s is not one of network interface '%s'.", private, eni.ID)
@@ -253,10 +254,10 @@ var addressListing = &listing[addressRow]{
 			"allocation-id":              func(e addressRow) []string { return stringValue(e.row.ID) },
 			"association-id":             func(e addressRow) []string { return stringValue(e.row.Association) },
 			"domain":                     always[addressRow](domainVPC),
-			"instance-id":                func(e addressRow) []string { return stringValue(val(toAddress(e).InstanceId)) },
+			"instance-id":                func(e addressRow) []string { return stringValue(ptr.Val(toAddress(e).InstanceId)) },
 			"network-border-group":       func(e addressRow) []string { return stringValue(e.row.Region) },
 			"network-interface-id":       func(e addressRow) []string { return stringValue(e.row.Interface) },
-			"network-interface-owner-id": func(e addressRow) []string { return stringValue(val(toAddress(e).NetworkInterfaceOwnerId)) },
+			"network-interface-owner-id": func(e addressRow) []string { return stringValue(ptr.Val(toAddress(e).NetworkInterfaceOwnerId)) },
 			"private-ip-address":         func(e addressRow) []string { return addrStr(e.row.PrivateIP) },
 			"public-ip":                  func(e addressRow) []string { return addrStr(e.row.PublicIP) },
 		},
@@ -283,10 +284,10 @@ func toAddress(row addressRow) *gen.Address {
 	e := row.row
 	out := &gen.Address{
 		AllocationId: &e.ID, PublicIp: new(e.PublicIP.String()), Domain: new(domainVPC), PublicIpv4Pool: new(poolOwner),
-		NetworkBorderGroup: &e.Region, AssociationId: str(e.Association), NetworkInterfaceId: str(e.Interface), Tags: toTags(e.Tags),
+		NetworkBorderGroup: &e.Region, AssociationId: ptr.NonZero(e.Association), NetworkInterfaceId: ptr.NonZero(e.Interface), Tags: toTags(e.Tags),
 	}
 	if i := store.Interfaces.Get(row.r, e.Interface); e.Interface != "" && i != nil {
-		out.PrivateIpAddress, out.NetworkInterfaceOwnerId, out.InstanceId = new(e.PrivateIP.String()), &i.Account, str(i.Instance)
+		out.PrivateIpAddress, out.NetworkInterfaceOwnerId, out.InstanceId = new(e.PrivateIP.String()), &i.Account, ptr.NonZero(i.Instance)
 	}
 	return out
 }
@@ -306,7 +307,7 @@ func (a *API) describeAddressesAttribute(c *action.Call, in *gen.DescribeAddress
 }
 
 func toAddressName(e *model.ElasticIP) *gen.AddressAttribute {
-	return &gen.AddressAttribute{AllocationId: &e.ID, PublicIp: new(e.PublicIP.String()), PtrRecord: str(e.PTR)}
+	return &gen.AddressAttribute{AllocationId: &e.ID, PublicIp: new(e.PublicIP.String()), PtrRecord: ptr.NonZero(e.PTR)}
 }
 
 func (a *API) modifyAddressAttribute(c *action.Call, in *gen.ModifyAddressAttributeRequest) (*gen.ModifyAddressAttributeResult, error) {
@@ -315,7 +316,7 @@ func (a *API) modifyAddressAttribute(c *action.Call, in *gen.ModifyAddressAttrib
 		return nil, err
 	}
 	next := *e
-	if next.PTR, err = hostName(val(in.DomainName)); err != nil {
+	if next.PTR, err = hostName(ptr.Val(in.DomainName)); err != nil {
 		return nil, err
 	}
 	return &gen.ModifyAddressAttributeResult{Address: toAddressName(&next)}, store.ElasticIPs.Put(c.Tx, &next)

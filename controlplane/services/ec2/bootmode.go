@@ -47,7 +47,7 @@ func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error
 // checkBootMode refuses what an image cannot say of how its guests start.
 func checkBootMode(mode, tpm string, secure bool) error {
 	invalid := func(value, parameter, expected string) error {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting %s.", clip(value), parameter, expected)
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting %s.", apierr.Clip(value), parameter, expected)
 	}
 	switch {
 	case !slices.Contains([]string{"", bootBIOS, bootUEFI, bootPreferUEFI}, mode):

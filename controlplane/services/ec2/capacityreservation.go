@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // linux is the one platform that there is.
@@ -56,7 +57,7 @@ func checkCreateCapacity(in *gen.CreateCapacityReservationRequest) error {
 		return missing("AvailabilityZone")
 	case in.AvailabilityZone != nil && in.AvailabilityZoneId != nil:
 		return apierr.New("InvalidParameterCombination", "Specify either an Availability Zone or an Availability Zone ID, not both.")
-	case in.OutpostArn != nil || in.PlacementGroupArn != nil || val(in.EphemeralStorage):
+	case in.OutpostArn != nil || in.PlacementGroupArn != nil || ptr.Val(in.EphemeralStorage):
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts, placement groups and ephemeral storage of Capacity Reservations.")
 	}
 	return checkEnd(in.EndDate, in.EndDateType)
@@ -102,13 +103,13 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	if err != nil {
 		return nil, err
 	}
-	zone, err := a.zoneOf(c, val(in.AvailabilityZone), val(in.AvailabilityZoneId))
+	zone, err := a.zoneOf(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
 	if err != nil {
 		return nil, err
 	}
 	row := &model.CapacityReservation{
-		ID: ids.New(ids.CapacityReserve), Owned: owner(c), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: linux,
-		Tenancy: orDefault(in.Tenancy, tenancyDefault), EBSOptimized: val(in.EbsOptimized), Match: orDefault(in.InstanceMatchCriteria, matchOpen),
+		ID: ids.New(ids.CapacityReserve), Owned: c.Owner(), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: linux,
+		Tenancy: ptr.Or(in.Tenancy, tenancyDefault), EBSOptimized: ptr.Val(in.EbsOptimized), Match: ptr.Or(in.InstanceMatchCriteria, matchOpen),
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Total: int(*in.InstanceCount), State: model.ReservationActive, Created: c.Now(),
 		Tags: tags["capacity-reservation"].Clone(),
 	}
@@ -137,7 +138,7 @@ func (a *API) zoneOf(c *action.Call, name, id string) (string, error) {
 			}
 		}
 	}
-	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", clip(name+id))
+	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(name+id))
 }
 
 // addSlots finds room for n more instances of a reservation: for all of them or none.
@@ -162,10 +163,10 @@ func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityRe
 		if next.End, err = futureEnd(c, in.EndDate); err != nil {
 			return nil, err
 		}
-	} else if val(in.EndDateType) == endUnlimited {
+	} else if ptr.Val(in.EndDateType) == endUnlimited {
 		next.End = time.Time{}
 	}
-	next.Total = int(orDefault(in.InstanceCount, int64(next.Total)))
+	next.Total = int(ptr.Or(in.InstanceCount, int64(next.Total)))
 	if next.Total < row.Used {
 		return nil, apierr.New("InvalidParameterValue", "Value (%d) for parameter instanceCount is invalid. %d instances run in the Capacity Reservation.", next.Total, row.Used)
 	}
@@ -188,7 +189,7 @@ func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityRe
 
 // activeReservation returns the caller's reservation, if it has not ended.
 func activeReservation(c *action.Call, id *string) (*model.CapacityReservation, error) {
-	row, err := require(c, capacityKind, store.CapacityReservations, val(id))
+	row, err := require(c, capacityKind, store.CapacityReservations, ptr.Val(id))
 	if err == nil && row.State != model.ReservationActive {
 		err = apierr.New("InvalidCapacityReservationState", "The Capacity Reservation '%s' is %s, not active.", row.ID, row.State)
 	}
@@ -243,7 +244,7 @@ func (a *API) getCapacityUsage(c *action.Call, in *gen.GetCapacityReservationUsa
 	if err != nil {
 		return nil, err
 	}
-	if val(in.NextToken) != "" {
+	if ptr.Val(in.NextToken) != "" {
 		return nil, apierr.New("InvalidNextToken", "The specified NextToken is not valid: there is one page.")
 	}
 	out := &gen.GetCapacityReservationUsageResult{
@@ -303,7 +304,7 @@ func reservationWish(c *action.Call, p model.Placement, s *gen.CapacityReservati
 		}
 		p.Preference, p.Target = "", row.ID
 	default:
-		p.Preference, p.Target = orDefault(s.CapacityReservationPreference, matchOpen), ""
+		p.Preference, p.Target = ptr.Or(s.CapacityReservationPreference, matchOpen), ""
 	}
 	return p, nil
 }

@@ -20,7 +20,7 @@ const (
 func parseBlock(parameter, s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
 	if err != nil || !p.Addr().Is4() {
-		return netip.Prefix{}, apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. This is not a valid CIDR block.", clip(s), parameter)
+		return netip.Prefix{}, apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. This is not a valid CIDR block.", apierr.Clip(s), parameter)
 	}
 	return p.Masked(), nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerCIDRReservations(r *wire.Registry[*action.Call]) {
@@ -52,7 +53,7 @@ func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRe
 			return nil, apierr.New("InvalidParameterValue", "The CIDR %s overlaps with %s of %s.", block, x.CIDR, x.ID)
 		}
 	}
-	x := &model.CIDRReservation{ID: ids.New(ids.CIDRReservation), Owned: owner(c), Subnet: s.ID, CIDR: block, Type: *in.ReservationType, Description: val(in.Description), Tags: tags["subnet-cidr-reservation"].Clone()}
+	x := &model.CIDRReservation{ID: ids.New(ids.CIDRReservation), Owned: c.Owner(), Subnet: s.ID, CIDR: block, Type: *in.ReservationType, Description: ptr.Val(in.Description), Tags: tags["subnet-cidr-reservation"].Clone()}
 	c.Made = x.ID
 	return &gen.CreateSubnetCidrReservationResult{SubnetCidrReservation: toCIDRReservation(x)}, store.CIDRReservations.Put(c.Tx, x)
 }
@@ -97,7 +98,7 @@ func getCIDRReservations(c *action.Call, in *gen.GetSubnetCidrReservationsReques
 func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {
 	return &gen.SubnetCidrReservation{
 		SubnetCidrReservationId: &x.ID, SubnetId: &x.Subnet, Cidr: new(x.CIDR.String()), ReservationType: &x.Type, OwnerId: &x.Account,
-		Description: str(x.Description), Tags: tagsOrEmpty(x.Tags),
+		Description: ptr.NonZero(x.Description), Tags: tagsOrEmpty(x.Tags),
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerConnectEndpoints(r *wire.Registry[*action.Call]) {
@@ -23,7 +24,7 @@ func (a *API) registerConnectEndpoints(r *wire.Registry[*action.Call]) {
 }
 
 func checkCreateConnectEndpoint(in *gen.CreateInstanceConnectEndpointRequest) error {
-	if val(in.PreserveClientIp) {
+	if ptr.Val(in.PreserveClientIp) {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: PreserveClientIp. Guests see the endpoint's own address, which its security groups stand for.")
 	}
 	_, err := parseTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
@@ -49,7 +50,7 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 	if err := a.within(c, quotaConnectEndpoints, count(ownedRows(store.ConnectEndpoints)(c), natLives), 1); err != nil {
 		return nil, err
 	}
-	e := &model.NATGateway{ID: ids.New(ids.ConnectEndpoint), Owned: owner(c), VPC: s.VPC, Subnet: s.ID, State: model.NATPending, Created: c.Now(), Tags: tags["instance-connect-endpoint"].Clone()}
+	e := &model.NATGateway{ID: ids.New(ids.ConnectEndpoint), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, State: model.NATPending, Created: c.Now(), Tags: tags["instance-connect-endpoint"].Clone()}
 	eni, err := createInterface(c.Tx, e.Owned, interfaceSpec{Subnet: s, Groups: groups, SourceDestCheck: true, Description: "EC2 Instance Connect Endpoint " + e.ID})
 	if err != nil {
 		return nil, err
@@ -131,7 +132,7 @@ func (a *API) describeConnectEndpoints(c *action.Call, in *gen.DescribeInstanceC
 func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
 	e := row.row
 	out := &gen.Ec2InstanceConnectEndpoint{
-		OwnerId: &e.Account, InstanceConnectEndpointId: &e.ID, InstanceConnectEndpointArn: new("arn:aws:ec2:" + e.Region + ":" + e.Account + ":instance-connect-endpoint/" + e.ID),
+		OwnerId: &e.Account, InstanceConnectEndpointId: &e.ID, InstanceConnectEndpointArn: new(e.ARNOf("ec2", "instance-connect-endpoint/"+e.ID)),
 		State: new(connectStates[e.State]), NetworkInterfaceIds: []string{e.Interface}, VpcId: &e.VPC, SubnetId: &e.Subnet, CreatedAt: &e.Created,
 		PreserveClientIp: new(false), SecurityGroupIds: []string{}, Tags: tagsOrEmpty(e.Tags),
 	}
@@ -148,7 +149,7 @@ func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
 			if err != nil {
 				host = r.Endpoint
 			}
-			out.DnsName = str(host)
+			out.DnsName = ptr.NonZero(host)
 		}
 	}
 	return out

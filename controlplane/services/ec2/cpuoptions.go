@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // allows reports whether instances of the type can have a topology. EC2 lists only some core counts for each type.
@@ -31,7 +32,7 @@ func changeCPU(c *action.Call, t *InstanceType, o model.CPUOptions, in *gen.CpuO
 	switch {
 	case in == nil:
 		return t.fitCPU(o), nil
-	case val(in.AmdSevSnp) == "enabled":
+	case ptr.Val(in.AmdSevSnp) == "enabled":
 		return o, apierr.New("Unsupported", "The requested configuration is currently not supported: AMD SEV-SNP.")
 	case (in.CoreCount == nil) != (in.ThreadsPerCore == nil):
 		return o, apierr.New("InvalidParameterCombination", "CoreCount and ThreadsPerCore must be specified together.")
@@ -43,7 +44,7 @@ func changeCPU(c *action.Call, t *InstanceType, o model.CPUOptions, in *gen.CpuO
 				t.Name, t.cores(), t.ThreadsPer)
 		}
 	}
-	o.Nested = cmp.Or(val(in.NestedVirtualization), o.Nested)
+	o.Nested = cmp.Or(ptr.Val(in.NestedVirtualization), o.Nested)
 	if o = t.fitCPU(o); !o.IsDefault() && !c.Knows(6) {
 		return o, store.ErrUpgrading
 	}

@@ -210,20 +210,3 @@ func prefixStr(p netip.Prefix) []string {
 	}
 	return []string{p.String()}
 }
-
-// str returns a pointer to s for an answer, or nil for no member at all.
-func str(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}
-
-// val returns what a scalar of a request says, or its zero value if it was not sent.
-func val[T any](p *T) T {
-	if p == nil {
-		var zero T
-		return zero
-	}
-	return *p
-}

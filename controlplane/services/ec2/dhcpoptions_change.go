@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
@@ -106,7 +107,7 @@ func validDomain(s string) bool {
 func parseDHCPOptions(all []*gen.NewDhcpConfiguration) (map[string][]string, error) {
 	out := map[string][]string{}
 	for _, o := range all {
-		if o == nil || val(o.Key) == "" {
+		if o == nil || ptr.Val(o.Key) == "" {
 			return nil, missing("DhcpConfiguration.Key")
 		}
 		option, known := dhcpOptions[*o.Key]
@@ -115,7 +116,7 @@ func parseDHCPOptions(all []*gen.NewDhcpConfiguration) (map[string][]string, err
 		case *o.Key == "ipv6-address-preferred-lease-time":
 			return nil, refuseIPv6("The option " + *o.Key)
 		case !known:
-			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter name is invalid. Unknown DHCP option", clip(*o.Key))
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter name is invalid. Unknown DHCP option", apierr.Clip(*o.Key))
 		case out[*o.Key] != nil:
 			return nil, apierr.New("InvalidParameterValue", "The DHCP option %s was specified more than once.", *o.Key)
 		case len(values) == 0:
@@ -125,7 +126,7 @@ func parseDHCPOptions(all []*gen.NewDhcpConfiguration) (map[string][]string, err
 		}
 		for _, v := range values {
 			if !option.valid(v) {
-				return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter value is invalid. Invalid %s", clip(v), *o.Key)
+				return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter value is invalid. Invalid %s", apierr.Clip(v), *o.Key)
 			}
 		}
 		out[*o.Key] = values
@@ -145,12 +146,12 @@ func (a *API) createDhcpOptions(c *action.Call, in *gen.CreateDhcpOptionsRequest
 	if err != nil {
 		return nil, err
 	}
-	d := &model.DHCPOptions{ID: ids.New(ids.DHCPOptions), Owned: owner(c), Values: values, Tags: tags["dhcp-options"].Clone()}
+	d := &model.DHCPOptions{ID: ids.New(ids.DHCPOptions), Owned: c.Owner(), Values: values, Tags: tags["dhcp-options"].Clone()}
 	return &gen.CreateDhcpOptionsResult{DhcpOptions: toDHCPOptions(d)}, store.DHCPOptions.Put(c.Tx, d)
 }
 
 func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest) (*gen.DeleteDhcpOptionsResult, error) {
-	d, err := require(c, dhcpOptionsKind, store.DHCPOptions, val(in.DhcpOptionsId))
+	d, err := require(c, dhcpOptionsKind, store.DHCPOptions, ptr.Val(in.DhcpOptionsId))
 	if err != nil {
 		return nil, err
 	}
@@ -164,7 +165,7 @@ func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest
 
 // associateDhcpOptions gives a VPC a set, or none. Guests take it when they renew.
 func (a *API) associateDhcpOptions(c *action.Call, in *gen.AssociateDhcpOptionsRequest) (*gen.AssociateDhcpOptionsResult, error) {
-	set := val(in.DhcpOptionsId)
+	set := ptr.Val(in.DhcpOptionsId)
 	if set != noDHCPOptions {
 		d, err := require(c, dhcpOptionsKind, store.DHCPOptions, set)
 		if err != nil {
@@ -172,7 +173,7 @@ func (a *API) associateDhcpOptions(c *action.Call, in *gen.AssociateDhcpOptionsR
 		}
 		set = d.ID
 	}
-	vpc, err := getVPC(c, val(in.VpcId))
+	vpc, err := getVPC(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -91,11 +92,11 @@ type encryption struct {
 	key string // an id, an ARN or an alias; empty: the default
 }
 
-func encryptionOf(on *bool, key *string) encryption { return encryption{val(on), val(key)} }
+func encryptionOf(on *bool, key *string) encryption { return encryption{ptr.Val(on), ptr.Val(key)} }
 
 // checkEncryption refuses a key for nothing.
 func checkEncryption(on *bool, key *string) error {
-	if val(key) != "" && !val(on) {
+	if ptr.Val(key) != "" && !ptr.Val(on) {
 		return apierr.New("InvalidParameterDependency", "The parameter KmsKeyId requires the parameter Encrypted to be set.")
 	}
 	return nil
@@ -121,7 +122,7 @@ func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied b
 	case e.key == "" && ebsDefaults(c).KMSKey != "":
 		return keyOf(c, ebsDefaults(c).KMSKey)
 	}
-	k, err := envelope.Managed(c.Tx, a.deps.Keys, owner(c), envelope.EBSAlias)
+	k, err := envelope.Managed(c.Tx, a.deps.Keys, c.Owner(), envelope.EBSAlias)
 	return k, noSecrets(err)
 }
 
@@ -159,7 +160,7 @@ func SnapshotKey(c *action.Call, keys *seal.Keyring, on *bool, key *string) (arn
 func namedKey(c *action.Call, said string) (*model.KMSKey, error) {
 	k := envelope.Find(c, c.Account, c.Region, said)
 	if k == nil {
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter KmsKeyId is invalid. You have no such KMS key in this region.", clip(said))
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter KmsKeyId is invalid. You have no such KMS key in this region.", apierr.Clip(said))
 	}
 	return k, usableKey(k)
 }
@@ -226,13 +227,13 @@ func (r *accessOf) encryptedBy(in wire.Input) {
 	}
 	switch in := in.(type) {
 	case *gen.CreateVolumeRequest:
-		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, val(in.SnapshotId)), false), makes)
+		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, ptr.Val(in.SnapshotId)), false), makes)
 	case *gen.CopySnapshotRequest:
-		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, val(in.SourceSnapshotId)), true), makes)
+		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, store.Snapshots.Get(r, ptr.Val(in.SourceSnapshotId)), true), makes)
 	case *gen.CopyImageRequest:
 		r.usesKey(encryptionOf(in.Encrypted, in.KmsKeyId).ownKey(r.Call, nil, true), makes)
 	case *gen.AttachVolumeRequest:
-		of(val(in.VolumeId))
+		of(ptr.Val(in.VolumeId))
 	case *gen.StartInstancesRequest:
 		for _, id := range in.InstanceIds {
 			for v := range store.Volumes.By(r, "instance", id) {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInterfaces(r *wire.Registry[*action.Call]) {
@@ -56,18 +57,18 @@ var interfaceListing = &listing[interfaceRow]{
 			"owner-id":                        func(i interfaceRow) []string { return stringValue(i.row.Account) },
 			"private-dns-name":                func(i interfaceRow) []string { return stringValue(privateName(i.row)) },
 			"private-ip-address":              eachAddress(func(x heldAddress) []string { return addrStr(x.private) }),
-			"requester-id":                    func(i interfaceRow) []string { return stringValue(val(requesterID(i.row))) },
+			"requester-id":                    func(i interfaceRow) []string { return stringValue(ptr.Val(requesterID(i.row))) },
 			"requester-managed":               func(i interfaceRow) []string { return boolStr(requesterManaged(i.row)) },
 			"source-dest-check":               func(i interfaceRow) []string { return boolStr(i.row.SourceDestCheck) },
 			"status":                          func(i interfaceRow) []string { return stringValue(interfaceStatus(i.row)) },
 			"subnet-id":                       func(i interfaceRow) []string { return stringValue(i.row.Subnet) },
 			"vpc-id":                          func(i interfaceRow) []string { return stringValue(i.row.VPC) },
 
-			"attachment.attach-time":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return timeStr(val(t.AttachTime)) }),
-			"attachment.attachment-id":         ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(val(t.AttachmentId)) }),
+			"attachment.attach-time":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return timeStr(ptr.Val(t.AttachTime)) }),
+			"attachment.attachment-id":         ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(ptr.Val(t.AttachmentId)) }),
 			"attachment.delete-on-termination": ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return boolStr(*t.DeleteOnTermination) }),
 			"attachment.device-index":          ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return intStr(*t.DeviceIndex) }),
-			"attachment.instance-id":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(val(t.InstanceId)) }),
+			"attachment.instance-id":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(ptr.Val(t.InstanceId)) }),
 			"attachment.instance-owner-id":     ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(*t.InstanceOwnerId) }),
 			"attachment.status":                ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return stringValue(*t.Status) }),
 			"attachment.nat-gateway-id":        natGatewayOf,
@@ -142,7 +143,7 @@ func (x heldAddress) association() *gen.NetworkInterfaceAssociation {
 		return nil
 	}
 	return &gen.NetworkInterfaceAssociation{
-		AllocationId: str(x.elastic.ID), AssociationId: str(x.elastic.Association), IpOwnerId: new(x.owner()),
+		AllocationId: ptr.NonZero(x.elastic.ID), AssociationId: ptr.NonZero(x.elastic.Association), IpOwnerId: new(x.owner()),
 		PublicDnsName: new(x.publicName()), PublicIp: new(x.public.String()),
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxAddressesUnattached bounds the addresses of an interface that no instance has yet:
@@ -49,7 +50,7 @@ func parseWanted(primary *string, all []*gen.PrivateIpAddressSpecification, coun
 	if w.primary, err = parseAddress(primary); err != nil {
 		return w, err
 	}
-	switch n := val(count); {
+	switch n := ptr.Val(count); {
 	case n < 0 || count != nil && n == 0 && len(all) > 0:
 		return w, apierr.New("InvalidParameterValue", "Value (%d) for parameter secondaryPrivateIpAddressCount is invalid.", n)
 	case n > 0 && len(all) > 0:
@@ -58,16 +59,16 @@ func parseWanted(primary *string, all []*gen.PrivateIpAddressSpecification, coun
 		w.more = int(min(n, 1<<16))
 	}
 	for _, p := range all {
-		if p == nil || val(p.PrivateIpAddress) == "" {
+		if p == nil || ptr.Val(p.PrivateIpAddress) == "" {
 			return w, missing("PrivateIpAddresses.PrivateIpAddress")
 		}
 		a, err := parseAddress(p.PrivateIpAddress)
 		switch {
 		case err != nil:
 			return w, err
-		case val(p.Primary) && w.primary.IsValid() && w.primary != a:
+		case ptr.Val(p.Primary) && w.primary.IsValid() && w.primary != a:
 			return w, apierr.New("InvalidParameterCombination", "Only one primary private IP address can be specified.")
-		case val(p.Primary):
+		case ptr.Val(p.Primary):
 			w.primary = a
 		default:
 			w.secondary = append(w.secondary, a)
@@ -131,9 +132,9 @@ func addSecondary(tx *store.Tx, subnet *model.Subnet, i *model.Interface, wanted
 
 // checkAssign returns the addresses that a request names, in the order of the request.
 func checkAssign(in *gen.AssignPrivateIpAddressesRequest) ([]netip.Addr, error) {
-	n := val(in.SecondaryPrivateIpAddressCount)
+	n := ptr.Val(in.SecondaryPrivateIpAddressCount)
 	switch {
-	case val(in.Ipv4PrefixCount) > 0 || len(in.Ipv4Prefixes) > 0:
+	case ptr.Val(in.Ipv4PrefixCount) > 0 || len(in.Ipv4Prefixes) > 0:
 		return nil, apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: address prefixes on network interfaces.")
 	case in.SecondaryPrivateIpAddressCount != nil && len(in.PrivateIpAddresses) > 0:
 		return nil, apierr.New("InvalidParameterCombination", "The parameter secondaryPrivateIpAddressCount cannot be used with the parameter privateIpAddresses")
@@ -173,7 +174,7 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 	if err != nil {
 		return nil, err
 	}
-	more := val(in.SecondaryPrivateIpAddressCount)
+	more := ptr.Val(in.SecondaryPrivateIpAddressCount)
 	fresh := 0
 	for _, w := range wanted {
 		if !slices.Contains(i.PrivateIPs(), w) {
@@ -191,7 +192,7 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 		switch {
 		case holder == nil:
 			free = append(free, w)
-		case !val(in.AllowReassignment):
+		case !ptr.Val(in.AllowReassignment):
 			return nil, apierr.New("InvalidParameterValue", "[%s] assigned, but move is not allowed.", w)
 		case holder.ID != i.ID:
 			if moved[w], err = takeAddress(c, holder, w, i.ID); err != nil {

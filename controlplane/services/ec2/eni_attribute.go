@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInterfaceAttributes(r *wire.Registry[*action.Call]) {
@@ -40,15 +41,15 @@ func checkModifyInterface(in *gen.ModifyNetworkInterfaceAttributeRequest) error 
 		return apierr.New("InvalidParameterCombination", "No attributes specified.")
 	case n > 1:
 		return apierr.New("InvalidParameterCombination", "Fields for multiple attribute types specified")
-	case val(in.EnablePrimaryIpv6):
+	case ptr.Val(in.EnablePrimaryIpv6):
 		return noIPv6()
-	case in.EnaSrdSpecification != nil && val(in.EnaSrdSpecification.EnaSrdEnabled):
+	case in.EnaSrdSpecification != nil && ptr.Val(in.EnaSrdSpecification.EnaSrdEnabled):
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: ENA Express.")
 	case in.ConnectionTrackingSpecification != nil:
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: connection tracking settings.")
 	case in.SourceDestCheck != nil && in.SourceDestCheck.Value == nil:
 		return missing("sourceDestCheck.value")
-	case in.Attachment != nil && val(in.Attachment.AttachmentId) == "":
+	case in.Attachment != nil && ptr.Val(in.Attachment.AttachmentId) == "":
 		return missing("attachment.attachmentId")
 	case in.Attachment != nil && in.Attachment.DeleteOnTermination == nil:
 		return missing("attachment.deleteOnTermination")
@@ -70,7 +71,7 @@ func (a *API) modifyNetworkInterfaceAttribute(c *action.Call, in *gen.ModifyNetw
 	next := *i
 	switch {
 	case in.Description != nil:
-		next.Description = val(in.Description.Value)
+		next.Description = ptr.Val(in.Description.Value)
 	case in.SourceDestCheck != nil:
 		next.SourceDestCheck = *in.SourceDestCheck.Value
 	case in.Groups != nil:
@@ -111,12 +112,12 @@ func (a *API) setAutoPublic(c *action.Call, i *model.Interface, on bool) error {
 }
 
 func (a *API) describeNetworkInterfaceAttribute(c *action.Call, in *gen.DescribeNetworkInterfaceAttributeRequest) (*gen.DescribeNetworkInterfaceAttributeResult, error) {
-	i, err := getInterface(c, val(in.NetworkInterfaceId))
+	i, err := getInterface(c, ptr.Val(in.NetworkInterfaceId))
 	if err != nil {
 		return nil, err
 	}
 	out := &gen.DescribeNetworkInterfaceAttributeResult{NetworkInterfaceId: &i.ID}
-	switch val(in.Attribute) {
+	switch ptr.Val(in.Attribute) {
 	case "description":
 		out.Description = &gen.AttributeValue{Value: &i.Description}
 	case "groupSet":

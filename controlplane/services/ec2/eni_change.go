@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInterfaceChanges(r *wire.Registry[*action.Call]) {
@@ -31,12 +32,12 @@ func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: %s.", what)
 	}
 	switch {
-	case val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || val(in.Ipv6PrefixCount) > 0 || len(in.Ipv6Prefixes) > 0 || val(in.EnablePrimaryIpv6):
+	case ptr.Val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || ptr.Val(in.Ipv6PrefixCount) > 0 || len(in.Ipv6Prefixes) > 0 || ptr.Val(in.EnablePrimaryIpv6):
 		return noIPv6()
-	case val(in.Ipv4PrefixCount) > 0 || len(in.Ipv4Prefixes) > 0:
+	case ptr.Val(in.Ipv4PrefixCount) > 0 || len(in.Ipv4Prefixes) > 0:
 		return unsupported("address prefixes on network interfaces")
 	case in.InterfaceType != nil && *in.InterfaceType != "interface":
-		return unsupported("network interfaces of type " + clip(*in.InterfaceType))
+		return unsupported("network interfaces of type " + apierr.Clip(*in.InterfaceType))
 	case in.ConnectionTrackingSpecification != nil:
 		return unsupported("connection tracking settings")
 	}
@@ -54,8 +55,8 @@ func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
 const maxInterfaceText = 255
 
 func checkInterfaceText(s *string) error {
-	if len(val(s)) > maxInterfaceText {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter description is invalid. A description has at most %d characters.", clip(*s), maxInterfaceText)
+	if len(ptr.Val(s)) > maxInterfaceText {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter description is invalid. A description has at most %d characters.", apierr.Clip(*s), maxInterfaceText)
 	}
 	return nil
 }
@@ -64,7 +65,7 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if err := checkCreateNetworkInterface(in); err != nil {
 		return nil, err
 	}
-	subnet, err := getSubnet(c, val(in.SubnetId))
+	subnet, err := getSubnet(c, ptr.Val(in.SubnetId))
 	if err != nil {
 		return nil, err
 	}
@@ -86,9 +87,9 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if err != nil {
 		return nil, err
 	}
-	i, err := createInterface(c.Tx, owner(c), interfaceSpec{
+	i, err := createInterface(c.Tx, c.Owner(), interfaceSpec{
 		Subnet: subnet, PrivateIP: wanted.primary, Secondary: wanted.secondary, SecondaryCount: wanted.more,
-		Groups: groups, Description: val(in.Description), SourceDestCheck: true, Tags: tags["network-interface"],
+		Groups: groups, Description: ptr.Val(in.Description), SourceDestCheck: true, Tags: tags["network-interface"],
 	})
 	if apierr.Is(err, "InvalidIPAddress.InUse") { // which a launch says in other words
 		return nil, apierr.New("InvalidIPAddress.InUse", "The specified address is already in use.")
@@ -102,11 +103,11 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 
 func checkAttachNetworkInterface(in *gen.AttachNetworkInterfaceRequest) error {
 	switch {
-	case val(in.DeviceIndex) < 0:
+	case ptr.Val(in.DeviceIndex) < 0:
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter deviceIndex is invalid.", *in.DeviceIndex)
-	case val(in.NetworkCardIndex) != 0:
+	case ptr.Val(in.NetworkCardIndex) != 0:
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter networkCardIndex is invalid. The instance type has the network card 0 alone.", *in.NetworkCardIndex)
-	case in.EnaSrdSpecification != nil && val(in.EnaSrdSpecification.EnaSrdEnabled):
+	case in.EnaSrdSpecification != nil && ptr.Val(in.EnaSrdSpecification.EnaSrdEnabled):
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: ENA Express.")
 	}
 	return nil
@@ -116,7 +117,7 @@ func (a *API) attachNetworkInterface(c *action.Call, in *gen.AttachNetworkInterf
 	if err := checkAttachNetworkInterface(in); err != nil {
 		return nil, err
 	}
-	eni, err := getInterface(c, val(in.NetworkInterfaceId))
+	eni, err := getInterface(c, ptr.Val(in.NetworkInterfaceId))
 	if err != nil {
 		return nil, err
 	}
@@ -192,7 +193,7 @@ func byDeviceIndex(r store.Reader, enis []string) []string {
 }
 
 func (a *API) detachNetworkInterface(c *action.Call, in *gen.DetachNetworkInterfaceRequest) (*gen.DetachNetworkInterfaceResult, error) {
-	id := val(in.AttachmentId)
+	id := ptr.Val(in.AttachmentId)
 	eni, err := attachedBy(c, id)
 	switch {
 	case err != nil:
@@ -205,16 +206,16 @@ func (a *API) detachNetworkInterface(c *action.Call, in *gen.DetachNetworkInterf
 	if err := notHibernated(c, eni.Instance); err != nil {
 		return nil, err
 	}
-	return &gen.DetachNetworkInterfaceResult{}, lifecycle.Detach(c.Tx, eni.ID, val(in.Force))
+	return &gen.DetachNetworkInterfaceResult{}, lifecycle.Detach(c.Tx, eni.ID, ptr.Val(in.Force))
 }
 
 // attachedBy finds the caller's interface with an attachment's id.
 func attachedBy(c *action.Call, attachment string) (*model.Interface, error) {
 	if !ids.Valid(ids.Attachment, attachment) && !ids.Valid(serviceAttachment, attachment) {
-		return nil, apierr.New("InvalidNetworkInterfaceAttachmentId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", clip(attachment), ids.Attachment)
+		return nil, apierr.New("InvalidNetworkInterfaceAttachmentId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(attachment), ids.Attachment)
 	}
 	for i := range ownedRows(store.Interfaces)(c) {
-		if t := toAttachment(i); t != nil && val(t.AttachmentId) == attachment {
+		if t := toAttachment(i); t != nil && ptr.Val(t.AttachmentId) == attachment {
 			return i, nil
 		}
 	}
@@ -222,7 +223,7 @@ func attachedBy(c *action.Call, attachment string) (*model.Interface, error) {
 }
 
 func noAttachment(id string) error {
-	return apierr.New("InvalidAttachmentID.NotFound", "The interface attachment '%s' does not exist.", clip(id))
+	return apierr.New("InvalidAttachmentID.NotFound", "The interface attachment '%s' does not exist.", apierr.Clip(id))
 }
 
 // notYours is the answer to who would change what belongs to a service.
@@ -232,7 +233,7 @@ func notYours() error {
 
 // changeable returns the caller's interface, unless it is a service's.
 func changeable(c *action.Call, id *string) (*model.Interface, error) {
-	i, err := getInterface(c, val(id))
+	i, err := getInterface(c, ptr.Val(id))
 	if err == nil && requesterManaged(i) {
 		return nil, notYours()
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Each host boots each template once, beside its guests, and keeps its memory on disk. Hence these bounds.
@@ -48,7 +49,7 @@ func (l *launch) template(c *action.Call) string {
 }
 
 func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) (*gen.EnableFastLaunchResult, error) {
-	image, err := getImage(c, val(in.ImageId))
+	image, err := getImage(c, ptr.Val(in.ImageId))
 	if err != nil {
 		return nil, err
 	}
@@ -56,9 +57,9 @@ func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) 
 	if err != nil {
 		return nil, err
 	}
-	f.MaxParallel, f.TargetCount = orDefault(in.MaxParallelLaunches, 6), 5 // EC2's defaults
+	f.MaxParallel, f.TargetCount = ptr.Or(in.MaxParallelLaunches, 6), 5 // EC2's defaults
 	if s := in.SnapshotConfiguration; s != nil {
-		f.TargetCount = orDefault(s.TargetResourceCount, f.TargetCount)
+		f.TargetCount = ptr.Or(s.TargetResourceCount, f.TargetCount)
 	}
 	switch old := fastLaunchOf(c, image.ID); {
 	case old == nil && len(slices.Collect(ownedRows(store.FastLaunches)(c))) >= maxFastLaunches:
@@ -84,7 +85,7 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.instanceType(new(orDefault(run.InstanceType, fastLaunchType)))
+	t, err := a.instanceType(new(ptr.Or(run.InstanceType, fastLaunchType)))
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +103,7 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 		return nil, apierr.New("UnsupportedOperation", "Instances of type %s cannot be launched fast. Name a launch template with an %s type of at most %d GiB of memory and no instance store.", t.Name, image.Arch, maxFastLaunchMiB>>10)
 	}
 	f := &model.FastLaunch{
-		ID: ids.New(ids.Template), Owned: owner(c), Image: image.ID, Firmware: firmware, RootGiB: volumes[0].shape.SizeGiB,
+		ID: ids.New(ids.Template), Owned: c.Owner(), Image: image.ID, Firmware: firmware, RootGiB: volumes[0].shape.SizeGiB,
 		Type: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Interfaces: t.Interfaces, Threads: t.ThreadsPer,
 		State: model.FastLaunchEnabling, Reason: "Client.UserInitiated", Changed: c.Now(),
 	}
@@ -113,9 +114,9 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 }
 
 func (a *API) disableFastLaunch(c *action.Call, in *gen.DisableFastLaunchRequest) (*gen.DisableFastLaunchResult, error) {
-	f := fastLaunchOf(c, val(in.ImageId)) // first: the image may not be shared any more
+	f := fastLaunchOf(c, ptr.Val(in.ImageId)) // first: the image may not be shared any more
 	if f == nil {
-		if _, err := getImage(c, val(in.ImageId)); err != nil {
+		if _, err := getImage(c, ptr.Val(in.ImageId)); err != nil {
 			return nil, err
 		}
 		return nil, apierr.New("IncorrectState", "Fast launch is not enabled for the image '%s'.", *in.ImageId)

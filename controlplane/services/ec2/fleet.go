@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // An account may have maxFleets, each with maxOverrides and maxFleetSize instances.
@@ -40,25 +41,25 @@ func requestOf(f *model.Fleet) *gen.CreateFleetRequest {
 
 // setFleet checks a fleet's request, fills in its defaults, and keeps it.
 func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) (err error) {
-	spot, onDemand, size, options := val(in.SpotOptions), val(in.OnDemandOptions), val(in.TargetCapacitySpecification), optionsOf(f, in)
+	spot, onDemand, size, options := ptr.Val(in.SpotOptions), ptr.Val(in.OnDemandOptions), ptr.Val(in.TargetCapacitySpecification), optionsOf(f, in)
 	switch {
 	case len(options) == 0 || len(options) > maxOverrides:
 		return apierr.New("InvalidParameterValue", "A fleet has 1 to %d launch templates and overrides.", maxOverrides)
-	case min(val(size.OnDemandTargetCapacity), val(size.SpotTargetCapacity)) < 0, val(size.OnDemandTargetCapacity)+val(size.SpotTargetCapacity) > val(size.TotalTargetCapacity):
+	case min(ptr.Val(size.OnDemandTargetCapacity), ptr.Val(size.SpotTargetCapacity)) < 0, ptr.Val(size.OnDemandTargetCapacity)+ptr.Val(size.SpotTargetCapacity) > ptr.Val(size.TotalTargetCapacity):
 		return apierr.New("InvalidTargetCapacitySpecification", "The capacities must not be negative, nor together more than the total.")
 	case spot.MaintenanceStrategies != nil, cmp.Or(spot.MaxTotalPrice, onDemand.MaxTotalPrice) != nil, cmp.Or(spot.MinTargetCapacity, onDemand.MinTargetCapacity) != nil,
-		val(spot.SingleInstanceType), val(spot.SingleAvailabilityZone), val(onDemand.SingleInstanceType), val(onDemand.SingleAvailabilityZone), onDemand.CapacityReservationOptions != nil,
-		orDefault(spot.InstanceInterruptionBehavior, "terminate") != "terminate", orDefault(size.TargetCapacityUnitType, "units") != "units":
+		ptr.Val(spot.SingleInstanceType), ptr.Val(spot.SingleAvailabilityZone), ptr.Val(onDemand.SingleInstanceType), ptr.Val(onDemand.SingleAvailabilityZone), onDemand.CapacityReservationOptions != nil,
+		ptr.Or(spot.InstanceInterruptionBehavior, "terminate") != "terminate", ptr.Or(size.TargetCapacityUnitType, "units") != "units":
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: of a fleet's Spot and On-Demand options there are the allocation strategies, and capacity is in units.")
 	}
 	for _, o := range options {
 		switch {
 		case o.InstanceRequirements != nil:
 			return apierr.New("Unsupported", "The requested configuration is currently not supported: instance requirements. Name the types that GetInstanceTypesFromInstanceRequirements finds.")
-		case !(o.weight() > 0) || float64(val(size.TotalTargetCapacity))/o.weight() > maxFleetSize:
+		case !(o.weight() > 0) || float64(ptr.Val(size.TotalTargetCapacity))/o.weight() > maxFleetSize:
 			return apierr.New("InvalidParameterValue", "Weights must be positive, and a fleet may take at most %d instances.", maxFleetSize)
 		}
-		if _, err := a.fleetLaunch(c, o, val(o.MaxPrice) != ""); err != nil {
+		if _, err := a.fleetLaunch(c, o, ptr.Val(o.MaxPrice) != ""); err != nil {
 			return err
 		}
 	}
@@ -77,7 +78,7 @@ func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReques
 func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen.CreateFleetResult, error) {
 	in := new(*request)
 	tags, err := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface")
-	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: owner(c), Created: c.Now(), Tags: tags["fleet"]}
+	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags["fleet"]}
 	if err := cmp.Or(err, a.setFleet(c, f, in)); err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (a *API) modifyFleet(c *action.Call, in *gen.ModifyFleetRequest) (*gen.Modi
 		return nil, apierr.New("FleetNotInModifiableState", "Only an active fleet of the type maintain can be modified.")
 	}
 	overlay(next, &gen.CreateFleetRequest{ExcessCapacityTerminationPolicy: in.ExcessCapacityTerminationPolicy, LaunchTemplateConfigs: in.LaunchTemplateConfigs, Context: in.Context})
-	overlay(next.TargetCapacitySpecification, new(val(in.TargetCapacitySpecification)))
+	overlay(next.TargetCapacitySpecification, new(ptr.Val(in.TargetCapacitySpecification)))
 	if err := a.setFleet(c, f, next); err != nil {
 		return nil, err
 	}
@@ -142,7 +143,7 @@ func deleteFleets(c *action.Call, in *gen.DeleteFleetsRequest) (*gen.DeleteFleet
 		f, err := getFleet(c, id)
 		if err != nil {
 			code := map[bool]string{true: "fleetIdDoesNotExist", false: "fleetIdMalformed"}[ids.Valid(ids.Fleet, id)]
-			out.UnsuccessfulFleetDeletions = append(out.UnsuccessfulFleetDeletions, &gen.DeleteFleetErrorItem{FleetId: new(clip(id)), Error: &gen.DeleteFleetError{Code: &code, Message: new("There is no such fleet.")}})
+			out.UnsuccessfulFleetDeletions = append(out.UnsuccessfulFleetDeletions, &gen.DeleteFleetErrorItem{FleetId: new(apierr.Clip(id)), Error: &gen.DeleteFleetError{Code: &code, Message: new("There is no such fleet.")}})
 			continue
 		}
 		was := fleetState(c, f)
@@ -193,7 +194,7 @@ func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.Describ
 		"excess-capacity-termination-policy": func(f *model.Fleet) []string {
 			return boolStr(*requestOf(f).ExcessCapacityTerminationPolicy == "termination")
 		},
-		"replace-unhealthy-instances": func(f *model.Fleet) []string { return boolStr(val(requestOf(f).ReplaceUnhealthyInstances)) },
+		"replace-unhealthy-instances": func(f *model.Fleet) []string { return boolStr(ptr.Val(requestOf(f).ReplaceUnhealthyInstances)) },
 		"type":                        func(f *model.Fleet) []string { return stringValue(*requestOf(f).Type) },
 	}}, wire.PageLimits{Min: 1, Max: 1000})
 	list.from, list.rows = nil, func(c *action.Call) iter.Seq[*model.Fleet] {

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 var markets = map[bool]string{true: "spot", false: "on-demand"}
@@ -27,7 +28,7 @@ type fleetOption struct {
 	gen.FleetLaunchTemplateOverridesRequest
 }
 
-func (o fleetOption) weight() float64 { return orDefault(o.WeightedCapacity, 1) }
+func (o fleetOption) weight() float64 { return ptr.Or(o.WeightedCapacity, 1) }
 
 func (o fleetOption) shown() *gen.LaunchTemplateAndOverridesResponse {
 	return &gen.LaunchTemplateAndOverridesResponse{LaunchTemplateSpecification: alike[gen.FleetLaunchTemplateSpecification](o.template), Overrides: alike[gen.FleetLaunchTemplateOverrides](o)}
@@ -36,10 +37,10 @@ func (o fleetOption) shown() *gen.LaunchTemplateAndOverridesResponse {
 func fleetOptions(configs []*gen.FleetLaunchTemplateConfigRequest) (out []fleetOption) {
 	for _, c := range configs {
 		if len(c.Overrides) == 0 {
-			out = append(out, fleetOption{template: val(c.LaunchTemplateSpecification)})
+			out = append(out, fleetOption{template: ptr.Val(c.LaunchTemplateSpecification)})
 		}
 		for _, o := range c.Overrides {
-			out = append(out, fleetOption{val(c.LaunchTemplateSpecification), nil, val(o)})
+			out = append(out, fleetOption{ptr.Val(c.LaunchTemplateSpecification), nil, ptr.Val(o)})
 		}
 	}
 	return out
@@ -64,7 +65,7 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 	if err != nil {
 		return nil, err
 	}
-	if in.Placement = new(val(in.Placement)); cmp.Or(o.AvailabilityZone, o.SubnetId) != nil {
+	if in.Placement = new(ptr.Val(in.Placement)); cmp.Or(o.AvailabilityZone, o.SubnetId) != nil {
 		in.Placement.AvailabilityZone = o.AvailabilityZone
 	}
 	in.SubnetId = o.SubnetId
@@ -89,7 +90,7 @@ func (a *API) fleetAccess(r *accessOf, options []fleetOption) {
 		}
 	}
 	for _, kind := range []string{"instance", "volume", "network-interface"} {
-		if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return val(s.ResourceType) == kind }) {
+		if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return ptr.Val(s.ResourceType) == kind }) {
 			r.makes(kind, nil)
 		}
 	}
@@ -98,8 +99,8 @@ func (a *API) fleetAccess(r *accessOf, options []fleetOption) {
 // fleetTarget returns the capacity that a fleet wants of a market.
 func fleetTarget(in *gen.CreateFleetRequest, spot bool) float64 {
 	s := in.TargetCapacitySpecification
-	named := map[bool]int64{true: val(s.SpotTargetCapacity), false: val(s.OnDemandTargetCapacity)}
-	if orDefault(s.DefaultTargetCapacityType, "spot") == markets[spot] {
+	named := map[bool]int64{true: ptr.Val(s.SpotTargetCapacity), false: ptr.Val(s.OnDemandTargetCapacity)}
+	if ptr.Or(s.DefaultTargetCapacityType, "spot") == markets[spot] {
 		return float64(*s.TotalTargetCapacity - named[!spot])
 	}
 	return float64(named[spot])
@@ -172,7 +173,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, number int, strategy string, spot bool) float64 {
 	switch l, err := a.fleetLaunch(c, o, spot); {
 	case strings.HasSuffix(strategy, "prioritized"), err != nil:
-		return orDefault(o.Priority, math.MaxFloat64)
+		return ptr.Or(o.Priority, math.MaxFloat64)
 	case strategy == "diversified":
 		return units(slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool { return m.Option != number }), spot)
 	case !spot:
@@ -188,7 +189,7 @@ func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, number in
 func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duration, err error) {
 	was, in := *f, requestOf(f)
 	if f.Deleted.IsZero() && in.ValidUntil != nil && !c.Now().Before(*in.ValidUntil) {
-		f.Deleted, f.Ends = c.Now(), val(in.TerminateInstancesWithExpiration)
+		f.Deleted, f.Ends = c.Now(), ptr.Val(in.TerminateInstancesWithExpiration)
 	}
 	switch over := !f.Deleted.IsZero() || *in.Type == "instant"; {
 	case over && len(living(c, f)) == 0 && c.Now().Sub(cmp.Or(f.Deleted, f.Created)) > endedShown:
@@ -199,7 +200,7 @@ func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duratio
 				err = errors.Join(err, lifecycle.Terminate(c.Tx, store.Instances.Get(c, m.Instance), false))
 			}
 		}
-	case c.Now().Before(val(in.ValidFrom)):
+	case c.Now().Before(ptr.Val(in.ValidFrom)):
 		return in.ValidFrom.Sub(c.Now()), nil
 	default:
 		if again = marketEvery; *in.Type == "maintain" {
@@ -224,10 +225,10 @@ func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error
 	for n, m := range slices.Backward(f.Members) {
 		switch i := store.Instances.Get(c, m.Instance); {
 		case i == nil || i.Effective() == model.WantTerminated:
-			if c.Now().Sub(val(i).Created) < time.Minute && i.Desired != model.WantTerminated {
+			if c.Now().Sub(ptr.Val(i).Created) < time.Minute && i.Desired != model.WantTerminated {
 				continue
 			}
-		case *in.ExcessCapacityTerminationPolicy == "termination" && have[m.Spot]-m.Weight >= fleetTarget(in, m.Spot), val(in.ReplaceUnhealthyInstances) && longImpaired(c, i):
+		case *in.ExcessCapacityTerminationPolicy == "termination" && have[m.Spot]-m.Weight >= fleetTarget(in, m.Spot), ptr.Val(in.ReplaceUnhealthyInstances) && longImpaired(c, i):
 			have[m.Spot] -= m.Weight
 			if err := lifecycle.Terminate(c.Tx, i, false); err != nil {
 				return err

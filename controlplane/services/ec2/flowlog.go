@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerFlowLogs(r *wire.Registry[*action.Call]) {
@@ -48,7 +49,7 @@ func checkFlowFormat(format string) error {
 		name, ok := strings.CutPrefix(field, "${")
 		name, closed := strings.CutSuffix(name, "}")
 		if !ok || !closed || !slices.Contains(flowFields, name) {
-			return apierr.New("InvalidParameter", "LogFormat is invalid: %s. Unknown fields provided in the field list.", clip(field))
+			return apierr.New("InvalidParameter", "LogFormat is invalid: %s. Unknown fields provided in the field list.", apierr.Clip(field))
 		}
 	}
 	return nil
@@ -68,13 +69,13 @@ func flowFolder(account, kind, name string) (string, error) {
 		switch p {
 		case "": // a name may begin with a slash, and end with one
 		case ".", "..":
-			return "", apierr.New("InvalidParameter", "The destination '%s' is not a valid one.", clip(name))
+			return "", apierr.New("InvalidParameter", "The destination '%s' is not a valid one.", apierr.Clip(name))
 		default:
 			parts = append(parts, p)
 		}
 	}
 	if len(parts) == 2 {
-		return "", apierr.New("InvalidParameter", "The destination '%s' has no name.", clip(name))
+		return "", apierr.New("InvalidParameter", "The destination '%s' has no name.", apierr.Clip(name))
 	}
 	return strings.Join(parts, "/"), nil
 }
@@ -84,14 +85,14 @@ func parseFlowLog(in *gen.CreateFlowLogsRequest, account string) (f model.FlowLo
 	switch {
 	case len(in.ResourceIds) == 0:
 		return f, missing("ResourceIds")
-	case !slices.Contains([]string{"VPC", "Subnet", "NetworkInterface"}, val(in.ResourceType)):
-		return f, apierr.New("UnsupportedOperation", "Flow logs of the resource type %s are not supported.", clip(val(in.ResourceType)))
+	case !slices.Contains([]string{"VPC", "Subnet", "NetworkInterface"}, ptr.Val(in.ResourceType)):
+		return f, apierr.New("UnsupportedOperation", "Flow logs of the resource type %s are not supported.", apierr.Clip(ptr.Val(in.ResourceType)))
 	case in.TrafficType == nil:
 		return f, missing("TrafficType")
 	case in.MaxAggregationInterval != nil && *in.MaxAggregationInterval != 60 && *in.MaxAggregationInterval != 600:
 		return f, apierr.New("InvalidParameter", "Invalid Flow Log Max Aggregation Interval")
 	}
-	if o := in.DestinationOptions; o != nil && (val(o.FileFormat) == "parquet" || val(o.HiveCompatiblePartitions) || val(o.PerHourPartition)) {
+	if o := in.DestinationOptions; o != nil && (ptr.Val(o.FileFormat) == "parquet" || ptr.Val(o.HiveCompatiblePartitions) || ptr.Val(o.PerHourPartition)) {
 		return f, apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: flow log files other than plain text in one folder.")
 	}
 	if in.LogFormat != nil && *in.LogFormat != "" {
@@ -103,26 +104,26 @@ func parseFlowLog(in *gen.CreateFlowLogsRequest, account string) (f model.FlowLo
 		return f, err
 	}
 	f = model.FlowLog{
-		Traffic: *in.TrafficType, Format: val(in.LogFormat), Interval: int(orDefault(in.MaxAggregationInterval, 600)),
-		Role: val(in.DeliverLogsPermissionArn), CrossAccountRole: val(in.DeliverCrossAccountRole),
+		Traffic: *in.TrafficType, Format: ptr.Val(in.LogFormat), Interval: int(ptr.Or(in.MaxAggregationInterval, 600)),
+		Role: ptr.Val(in.DeliverLogsPermissionArn), CrossAccountRole: ptr.Val(in.DeliverCrossAccountRole),
 	}
 	return f, flowDestination(in, account, &f)
 }
 
 // flowDestination fills in where a flow log's records go.
 func flowDestination(in *gen.CreateFlowLogsRequest, account string, f *model.FlowLog) (err error) {
-	kind, said := orDefault(in.LogDestinationType, toLogGroup), val(in.LogDestination)
+	kind, said := ptr.Or(in.LogDestinationType, toLogGroup), ptr.Val(in.LogDestination)
 	f.DestinationType = kind
 	switch kind {
 	case toLogGroup:
 		if in.LogGroupName != nil && said != "" {
 			return apierr.New("InvalidParameter", "Please only provide LogGroupName or only provide LogDestination.")
 		}
-		name := val(in.LogGroupName)
+		name := ptr.Val(in.LogGroupName)
 		if said != "" {
 			parts := strings.SplitN(said, ":", 7)
 			if len(parts) < 7 || parts[0] != "arn" || parts[2] != "logs" || parts[5] != "log-group" {
-				return apierr.New("InvalidParameter", "LogDestination '%s' is not the ARN of a log group.", clip(said))
+				return apierr.New("InvalidParameter", "LogDestination '%s' is not the ARN of a log group.", apierr.Clip(said))
 			}
 			name = strings.TrimSuffix(parts[6], ":*")
 		}
@@ -130,7 +131,7 @@ func flowDestination(in *gen.CreateFlowLogsRequest, account string, f *model.Flo
 			return noDestination()
 		}
 		if !logGroupName.MatchString(name) {
-			return apierr.New("InvalidParameter", "LogGroupName '%s' is invalid. Expecting up to 512 characters of a-z, A-Z, 0-9, '_', '-', '/', '.' and '#'.", clip(name))
+			return apierr.New("InvalidParameter", "LogGroupName '%s' is invalid. Expecting up to 512 characters of a-z, A-Z, 0-9, '_', '-', '/', '.' and '#'.", apierr.Clip(name))
 		}
 		f.LogGroup, f.LogDestination = name, said
 		f.Destination, err = flowFolder(account, kind, name)
@@ -142,12 +143,12 @@ func flowDestination(in *gen.CreateFlowLogsRequest, account string, f *model.Flo
 		case said == "":
 			return noDestination()
 		case !ok || !bucketPath.MatchString(name) || len(name) > 512:
-			return apierr.New("InvalidParameter", "LogDestination '%s' is not the ARN of a bucket, or of a folder in one.", clip(said))
+			return apierr.New("InvalidParameter", "LogDestination '%s' is not the ARN of a bucket, or of a folder in one.", apierr.Clip(said))
 		}
 		f.LogDestination = said
 		f.Destination, err = flowFolder(account, kind, name)
 	default:
-		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: flow logs to %s.", clip(kind))
+		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: flow logs to %s.", apierr.Clip(kind))
 	}
 	return err
 }
@@ -172,7 +173,7 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 			continue
 		}
 		row := f
-		row.ID, row.Owned, row.Resource, row.Created, row.Tags = ids.New(ids.FlowLog), owner(c), id, c.Now(), tags["vpc-flow-log"].Clone()
+		row.ID, row.Owned, row.Resource, row.Created, row.Tags = ids.New(ids.FlowLog), c.Owner(), id, c.Now(), tags["vpc-flow-log"].Clone()
 		if err := store.FlowLogs.Put(c.Tx, &row); err != nil {
 			return nil, err
 		}
@@ -259,10 +260,10 @@ func (a *API) describeFlowLogs(c *action.Call, in *gen.DescribeFlowLogsRequest) 
 
 func toFlowLog(f *model.FlowLog) *gen.FlowLog {
 	out := &gen.FlowLog{
-		DeliverLogsPermissionArn: str(f.Role), DeliverCrossAccountRole: str(f.CrossAccountRole),
+		DeliverLogsPermissionArn: ptr.NonZero(f.Role), DeliverCrossAccountRole: ptr.NonZero(f.CrossAccountRole),
 		FlowLogId: &f.ID, FlowLogStatus: new("ACTIVE"), DeliverLogsStatus: new("SUCCESS"), CreationTime: &f.Created,
-		ResourceId: &f.Resource, TrafficType: &f.Traffic, LogDestinationType: &f.DestinationType, LogGroupName: str(f.LogGroup),
-		LogDestination: str(f.LogDestination), LogFormat: new(cmp.Or(f.Format, defaultFlowFormat)),
+		ResourceId: &f.Resource, TrafficType: &f.Traffic, LogDestinationType: &f.DestinationType, LogGroupName: ptr.NonZero(f.LogGroup),
+		LogDestination: ptr.NonZero(f.LogDestination), LogFormat: new(cmp.Or(f.Format, defaultFlowFormat)),
 		MaxAggregationInterval: new(int64(f.Interval)), Tags: tagsOrEmpty(f.Tags),
 	}
 	if f.DestinationType == toBucket {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerGroupReferences(r *wire.Registry[*action.Call]) {
@@ -65,7 +66,7 @@ func staleRules(r store.Reader, g *model.SecurityGroup, egress bool) []*gen.Stal
 }
 
 func (a *API) describeStaleSecurityGroups(c *action.Call, in *gen.DescribeStaleSecurityGroupsRequest) (*gen.DescribeStaleSecurityGroupsResult, error) {
-	vpc, err := getVPC(c, val(in.VpcId))
+	vpc, err := getVPC(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +109,7 @@ func (a *API) getSecurityGroupsForVpc(c *action.Call, in *gen.GetSecurityGroupsF
 	if err != nil {
 		return nil, err
 	}
-	vpc, err := getVPC(c, val(in.VpcId))
+	vpc, err := getVPC(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}

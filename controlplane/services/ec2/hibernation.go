@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxHibernatedMiB is EC2's bound on the memory of a Linux instance that hibernates.
@@ -19,7 +20,7 @@ func (t *InstanceType) hibernates() bool {
 }
 
 func (l *launch) hibernation() bool {
-	return l.in.HibernationOptions != nil && val(l.in.HibernationOptions.Configured)
+	return l.in.HibernationOptions != nil && ptr.Val(l.in.HibernationOptions.Configured)
 }
 
 // checkFeatures refuses hibernation on a type without it, and what the state cannot record before an upgrade is finished.

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerDedicatedHosts(r *wire.Registry[*action.Call]) {
@@ -35,7 +36,7 @@ func typeOrFamily() error {
 }
 
 func checkAllocateHosts(in *gen.AllocateHostsRequest) error {
-	switch n := orDefault(in.Quantity, 1); {
+	switch n := ptr.Or(in.Quantity, 1); {
 	case in.InstanceType != nil && in.InstanceFamily != nil:
 		return typeOrFamily()
 	case in.InstanceType == nil && in.InstanceFamily == nil:
@@ -54,7 +55,7 @@ func (a *API) hostConfiguration(typ, family string) (*InstanceType, error) {
 		if t := a.deps.Types.Get(typ); t != nil {
 			return t, nil
 		}
-		return nil, apierr.New("InvalidHostConfiguration", "The instance type '%s' is not on offer.", clip(typ))
+		return nil, apierr.New("InvalidHostConfiguration", "The instance type '%s' is not on offer.", apierr.Clip(typ))
 	}
 	var least *InstanceType
 	for _, t := range a.deps.Types.All() {
@@ -63,14 +64,14 @@ func (a *API) hostConfiguration(typ, family string) (*InstanceType, error) {
 		}
 	}
 	if least == nil {
-		return nil, apierr.New("InvalidHostConfiguration", "The instance family '%s' is not on offer.", clip(family))
+		return nil, apierr.New("InvalidHostConfiguration", "The instance family '%s' is not on offer.", apierr.Clip(family))
 	}
 	return least, nil
 }
 
 // allocateHosts gives the caller whole hosts, with nothing on them.
 func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.AllocateHostsResult, error) {
-	instanceType, err := a.hostConfiguration(val(in.InstanceType), val(in.InstanceFamily))
+	instanceType, err := a.hostConfiguration(ptr.Val(in.InstanceType), ptr.Val(in.InstanceFamily))
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +82,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	if _, err := a.zoneOf(c, *in.AvailabilityZone, ""); err != nil {
 		return nil, err
 	}
-	n := int(orDefault(in.Quantity, 1))
+	n := int(ptr.Or(in.Quantity, 1))
 	if err := a.within(c, quotaHosts, count(ownedRows(store.DedicatedHosts)(c), func(d *model.DedicatedHost) bool { return d.Released.IsZero() }), n); err != nil {
 		return nil, err
 	}
@@ -95,10 +96,10 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	out := &gen.AllocateHostsResult{}
 	for _, assignment := range place.Assignments {
 		d := &model.DedicatedHost{
-			ID: ids.New(ids.DedicatedHost), Owned: owner(c), Zone: place.Zone, Host: assignment.Host,
-			InstanceType: val(in.InstanceType), InstanceFamily: val(in.InstanceFamily), AutoPlacement: orDefault(in.AutoPlacement, "on"),
-			HostRecovery: orDefault(in.HostRecovery, "off"), Maintenance: orDefault(in.HostMaintenance, "off"),
-			ClientToken: val(in.ClientToken), Allocated: c.Now(), Tags: tags["dedicated-host"].Clone(),
+			ID: ids.New(ids.DedicatedHost), Owned: c.Owner(), Zone: place.Zone, Host: assignment.Host,
+			InstanceType: ptr.Val(in.InstanceType), InstanceFamily: ptr.Val(in.InstanceFamily), AutoPlacement: ptr.Or(in.AutoPlacement, "on"),
+			HostRecovery: ptr.Or(in.HostRecovery, "off"), Maintenance: ptr.Or(in.HostMaintenance, "off"),
+			ClientToken: ptr.Val(in.ClientToken), Allocated: c.Now(), Tags: tags["dedicated-host"].Clone(),
 		}
 		if err := store.DedicatedHosts.Put(c.Tx, d); err != nil {
 			return nil, err
@@ -181,7 +182,7 @@ func (a *API) modifyHosts(c *action.Call, in *gen.ModifyHostsRequest) (*gen.Modi
 		return nil, apierr.New("InvalidParameterCombination", "No attributes specified.")
 	}
 	if in.InstanceType != nil || in.InstanceFamily != nil {
-		if _, err := a.hostConfiguration(val(in.InstanceType), val(in.InstanceFamily)); err != nil {
+		if _, err := a.hostConfiguration(ptr.Val(in.InstanceType), ptr.Val(in.InstanceFamily)); err != nil {
 			return nil, err
 		}
 	}
@@ -190,11 +191,11 @@ func (a *API) modifyHosts(c *action.Call, in *gen.ModifyHostsRequest) (*gen.Modi
 			return apierr.New("InvalidHostState", "The Dedicated Host '%s' is released.", d.ID)
 		}
 		next := *d
-		next.AutoPlacement = orDefault(in.AutoPlacement, d.AutoPlacement)
-		next.HostRecovery = orDefault(in.HostRecovery, d.HostRecovery)
-		next.Maintenance = orDefault(in.HostMaintenance, d.Maintenance)
+		next.AutoPlacement = ptr.Or(in.AutoPlacement, d.AutoPlacement)
+		next.HostRecovery = ptr.Or(in.HostRecovery, d.HostRecovery)
+		next.Maintenance = ptr.Or(in.HostMaintenance, d.Maintenance)
 		if in.InstanceType != nil || in.InstanceFamily != nil {
-			next.InstanceType, next.InstanceFamily = val(in.InstanceType), val(in.InstanceFamily)
+			next.InstanceType, next.InstanceFamily = ptr.Val(in.InstanceType), ptr.Val(in.InstanceFamily)
 			for b := range boots(c, d) {
 				if i := store.Instances.Get(c, b.Instance); i != nil && !supports(&next, a.deps.Types.Get(i.Type)) {
 					return apierr.New("InvalidHostConfiguration", "The Dedicated Host '%s' has the instance '%s' of the type %s.", d.ID, i.ID, i.Type)
@@ -256,9 +257,9 @@ func (a *API) describeHosts(c *action.Call, in *gen.DescribeHostsRequest) (*gen.
 func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host {
 	out := &gen.Host{
 		HostId: &d.ID, OwnerId: &d.Account, AvailabilityZone: &d.Zone, AvailabilityZoneId: new(model.ZoneID(d.Zone)), AutoPlacement: &d.AutoPlacement,
-		HostRecovery: &d.HostRecovery, HostMaintenance: &d.Maintenance, ClientToken: str(d.ClientToken), State: new(hostState(c, d)),
+		HostRecovery: &d.HostRecovery, HostMaintenance: &d.Maintenance, ClientToken: ptr.NonZero(d.ClientToken), State: new(hostState(c, d)),
 		AllocationTime: &d.Allocated, Tags: tagsOrEmpty(d.Tags), Instances: []*gen.HostInstance{}, MemberOfServiceLinkedResourceGroup: new(false),
-		AllowsMultipleInstanceTypes: new("off"), HostProperties: &gen.HostProperties{InstanceType: str(d.InstanceType), InstanceFamily: str(d.InstanceFamily)},
+		AllowsMultipleInstanceTypes: new("off"), HostProperties: &gen.HostProperties{InstanceType: ptr.NonZero(d.InstanceType), InstanceFamily: ptr.NonZero(d.InstanceFamily)},
 	}
 	if d.InstanceFamily != "" {
 		out.AllowsMultipleInstanceTypes = new("on")

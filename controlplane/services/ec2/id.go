@@ -73,7 +73,7 @@ func (k idKind) check(wanted ...string) error {
 		case k.malformed == k.notFound, k.byPrefix && strings.HasPrefix(id, k.prefix+"-"):
 			return k.missing(id)
 		default:
-			return apierr.New(k.malformed, "Invalid id: \"%s\" (expecting \"%s-...\")", clip(id), k.prefix)
+			return apierr.New(k.malformed, "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(id), k.prefix)
 		}
 	}
 	return nil
@@ -83,7 +83,7 @@ func (k idKind) check(wanted ...string) error {
 // account are no different.
 func (k idKind) missing(wanted ...string) error {
 	if len(wanted) == 1 {
-		return apierr.New(k.notFound, "The %s '%s' does not exist", k.noun, clip(wanted[0]))
+		return apierr.New(k.notFound, "The %s '%s' does not exist", k.noun, apierr.Clip(wanted[0]))
 	}
 	return apierr.New(k.notFound, "The %ss '%s' do not exist", k.noun, strings.Join(wanted, ", "))
 }
@@ -98,12 +98,4 @@ func require[T any, P ownedRow[T]](c *action.Call, k idKind, t *store.Table[T], 
 		return nil, k.missing(id)
 	}
 	return p, nil
-}
-
-// clip bounds what a message repeats of a request.
-func clip(s string) string {
-	if len(s) > 100 {
-		return s[:100] + "..."
-	}
-	return s
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerImages(r *wire.Registry[*action.Call]) {
@@ -90,7 +91,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 func imageNameIsFree(c *action.Call, name string) error {
 	for i := range store.Images.By(c, "name", store.Key(c.Account, c.Region, name)) {
 		if i.State != imageDeregistered {
-			return apierr.New("InvalidAMIName.Duplicate", "AMI name %s is already in use by AMI %s", clip(name), i.ID)
+			return apierr.New("InvalidAMIName.Duplicate", "AMI name %s is already in use by AMI %s", apierr.Clip(name), i.ID)
 		}
 	}
 	return nil
@@ -98,7 +99,7 @@ func imageNameIsFree(c *action.Call, name string) error {
 
 func checkImageName(name string) error {
 	if len(name) < 3 || len(name) > 128 || strings.ContainsFunc(name, notInImageName) {
-		return apierr.New("InvalidAMIName.Malformed", "AMI names must be between 3 and 128 characters long, and may contain letters, numbers, and ( ) [ ] . / - ' @ _ and spaces; this one is %q", clip(name))
+		return apierr.New("InvalidAMIName.Malformed", "AMI names must be between 3 and 128 characters long, and may contain letters, numbers, and ( ) [ ] . / - ' @ _ and spaces; this one is %q", apierr.Clip(name))
 	}
 	return nil
 }
@@ -137,7 +138,7 @@ func getImage(c *action.Call, id string) (*model.Image, error) {
 
 // ownImage returns an image that the caller may change.
 func ownImage(c *action.Call, id *string) (*model.Image, error) {
-	i, err := getImage(c, val(id))
+	i, err := getImage(c, ptr.Val(id))
 	if err == nil && i.Account != c.Account {
 		return nil, apierr.WithStatus(403, "AuthFailure", "Not authorized for image:%s", i.ID)
 	}
@@ -153,7 +154,7 @@ var imageFilters = wire.FilterTable[*imageRow]{
 		"block-device-mapping.delete-on-termination": ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return boolStr(*e.DeleteOnTermination) }),
 		"block-device-mapping.device-name":           ofMappings(func(_ *gen.EbsBlockDevice, device string) []string { return stringValue(device) }),
 		"block-device-mapping.encrypted":             ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return boolStr(*e.Encrypted) }),
-		"block-device-mapping.snapshot-id":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return stringValue(val(e.SnapshotId)) }),
+		"block-device-mapping.snapshot-id":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return stringValue(ptr.Val(e.SnapshotId)) }),
 		"block-device-mapping.volume-size":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return intStr(*e.VolumeSize) }),
 		"block-device-mapping.volume-type":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return stringValue(*e.VolumeType) }),
 		"boot-mode":                                  func(i *imageRow) []string { return stringValue(i.BootMode) },
@@ -162,7 +163,7 @@ var imageFilters = wire.FilterTable[*imageRow]{
 		"ena-support":                                func(i *imageRow) []string { return boolStr(i.ENASupport) },
 		"free-tier-eligible":                         func(*imageRow) []string { return boolStr(false) },
 		"hypervisor":                                 func(*imageRow) []string { return stringValue("xen") },
-		"image-allowed":                              func(i *imageRow) []string { return boolStr(orDefault(i.allowed, true)) },
+		"image-allowed":                              func(i *imageRow) []string { return boolStr(ptr.Or(i.allowed, true)) },
 		"image-id":                                   func(i *imageRow) []string { return stringValue(i.ID) },
 		"image-type":                                 func(*imageRow) []string { return stringValue("machine") },
 		"imds-support":                               func(i *imageRow) []string { return stringValue(i.IMDSSupport) },
@@ -244,7 +245,7 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 					if len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, i.ID) {
 						continue
 					}
-					if i.State == imageDisabled && !val(in.IncludeDisabled) || i.Account != c.Account && !i.Deprecated.IsZero() && i.Deprecated.Before(c.Now()) && !val(in.IncludeDeprecated) {
+					if i.State == imageDisabled && !ptr.Val(in.IncludeDisabled) || i.Account != c.Account && !i.Deprecated.IsZero() && i.Deprecated.Before(c.Now()) && !ptr.Val(in.IncludeDeprecated) {
 						continue
 					}
 					if ownedByAny(c, i, in.Owners) && executableByAny(c, i, in.ExecutableUsers) && !yield(i) {
@@ -299,7 +300,7 @@ func imageMapping(i *model.Image) []*gen.BlockDeviceMapping {
 	}}
 	for _, d := range i.Devices {
 		out = append(out, &gen.BlockDeviceMapping{DeviceName: &d.Device, Ebs: &gen.EbsBlockDevice{
-			DeleteOnTermination: &d.DeleteOnTermination, SnapshotId: str(d.SnapshotID), VolumeSize: new(int64(d.Shape.SizeGiB)),
+			DeleteOnTermination: &d.DeleteOnTermination, SnapshotId: ptr.NonZero(d.SnapshotID), VolumeSize: new(int64(d.Shape.SizeGiB)),
 			VolumeType: &d.Shape.Type, Iops: rate(d.Shape.IOPS), Throughput: rate(d.Shape.ThroughputMiB), Encrypted: &d.Encrypted,
 		}})
 	}
@@ -322,8 +323,8 @@ func toImage(i *imageRow) *gen.Image {
 		ImageType: new("machine"), Public: &i.Public, OwnerId: &i.Account, PlatformDetails: new("Linux/UNIX"), UsageOperation: new("RunInstances"),
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
-		BootMode: str(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
-		ImageAllowed: i.allowed, SourceImageId: str(i.OfImage), SourceImageRegion: str(i.OfRegion), SourceInstanceId: str(i.OfInstance),
+		BootMode: ptr.NonZero(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
+		ImageAllowed: i.allowed, SourceImageId: ptr.NonZero(i.OfImage), SourceImageRegion: ptr.NonZero(i.OfRegion), SourceInstanceId: ptr.NonZero(i.OfInstance),
 	}
 	if i.Description != "" {
 		out.Description = &i.Description
@@ -339,7 +340,7 @@ func toImage(i *imageRow) *gen.Image {
 
 func (a *API) deregisterImage(c *action.Call, in *gen.DeregisterImageRequest) (*gen.DeregisterImageResult, error) {
 	i, err := ownImage(c, in.ImageId)
-	if made := store.Images.Get(c.Tx, val(in.ImageId)); made != nil && made.OwnedBy(c.Account, c.Region) && made.State != imageDeregistered {
+	if made := store.Images.Get(c.Tx, ptr.Val(in.ImageId)); made != nil && made.OwnedBy(c.Account, c.Region) && made.State != imageDeregistered {
 		i, err = made, nil // one that is not available yet, too
 	}
 	if err != nil {
@@ -352,7 +353,7 @@ func (a *API) deregisterImage(c *action.Call, in *gen.DeregisterImageRequest) (*
 		return nil, err
 	}
 	out := &gen.DeregisterImageResult{Return: new(true)}
-	if val(in.DeleteAssociatedSnapshots) {
+	if ptr.Val(in.DeleteAssociatedSnapshots) {
 		out.DeleteSnapshotResults, err = deleteWithImage(c, i)
 	}
 	return out, err
@@ -405,7 +406,7 @@ func (a *API) describeImageAttribute(c *action.Call, in *gen.DescribeImageAttrib
 
 // noAttribute is EC2's answer to the name of an attribute that there is not.
 func noAttribute(name string) error {
-	return apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", clip(name))
+	return apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", apierr.Clip(name))
 }
 
 func launchPermissions(i *model.Image) []*gen.LaunchPermission {
@@ -462,16 +463,16 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	for _, g := range in.UserGroups {
 		old = append(old, &gen.LaunchPermission{Group: &g})
 	}
-	switch op := val(in.OperationType); {
+	switch op := ptr.Val(in.OperationType); {
 	case len(old) > 0 && op == "add":
 		add = append(add, old...)
 	case len(old) > 0 && op == "remove":
 		remove = append(remove, old...)
 	case len(old) > 0:
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter operationType is invalid. Expecting add or remove.", clip(op))
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter operationType is invalid. Expecting add or remove.", apierr.Clip(op))
 	}
 	description := in.Description
-	switch attribute := val(in.Attribute); attribute {
+	switch attribute := ptr.Val(in.Attribute); attribute {
 	case "", "launchPermission", "imdsSupport":
 	case "description":
 		if description == nil {
@@ -490,11 +491,11 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	case len(add)+len(remove) > 0:
 		return permissionChange(add, remove)
 	case description != nil:
-		return func(i *model.Image) { i.Description = val(description.Value) }, nil
+		return func(i *model.Image) { i.Description = ptr.Val(description.Value) }, nil
 	case in.ImdsSupport != nil:
-		v := val(in.ImdsSupport.Value)
+		v := ptr.Val(in.ImdsSupport.Value)
 		if v != "v2.0" {
-			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter imdsSupport is invalid. Expecting v2.0.", clip(v))
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter imdsSupport is invalid. Expecting v2.0.", apierr.Clip(v))
 		}
 		return func(i *model.Image) { i.IMDSSupport = v }, nil
 	}
@@ -507,9 +508,9 @@ func permissionChange(add, remove []*gen.LaunchPermission) (func(*model.Image), 
 		case p == nil || p.OrganizationArn != nil || p.OrganizationalUnitArn != nil:
 			return nil, apierr.New("UnsupportedOperation", "Launch permissions for organizations are not supported.")
 		case p.Group != nil && *p.Group != "all":
-			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for group item type.", clip(*p.Group))
+			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for group item type.", apierr.Clip(*p.Group))
 		case p.UserId != nil && !accountID(*p.UserId):
-			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for userId item type.", clip(*p.UserId))
+			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for userId item type.", apierr.Clip(*p.UserId))
 		case p.Group == nil && p.UserId == nil:
 			return nil, apierr.New("MissingParameter", "The request must contain the parameter UserId or Group")
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerAllowedImages(r *wire.Registry[*action.Call]) {
@@ -74,17 +75,17 @@ var imageProvider = regexp.MustCompile(`^([0-9]{12}|amazon|aws-marketplace|aws-b
 func replaceImageCriteria(c *action.Call, in *gen.ReplaceImageCriteriaInAllowedImagesSettingsRequest) (*gen.ReplaceImageCriteriaInAllowedImagesSettingsResult, error) {
 	var all []model.ImageCriterion
 	for _, k := range in.ImageCriteria {
-		k := val(k)
-		age, deprecated := val(k.CreationDateCondition).MaximumDaysSinceCreated, val(k.DeprecationTimeCondition).MaximumDaysSinceDeprecated
+		k := ptr.Val(k)
+		age, deprecated := ptr.Val(k.CreationDateCondition).MaximumDaysSinceCreated, ptr.Val(k.DeprecationTimeCondition).MaximumDaysSinceDeprecated
 		switch {
 		case len(in.ImageCriteria) > 10 || len(k.ImageProviders) > 200 || len(k.ImageNames) > 50 || slices.ContainsFunc(k.ImageNames, func(n string) bool { return len(n) > 128 }):
 			return nil, apierr.New("InvalidParameterValue", "At most 10 criteria are allowed, each with 200 image providers and 50 image names of 128 characters.")
 		case slices.ContainsFunc(k.ImageProviders, func(p string) bool { return !imageProvider.MatchString(p) }):
 			return nil, apierr.New("InvalidParameterValue", "An image provider is an account ID of 12 digits, amazon, aws-marketplace, aws-backup-vault or none.")
-		case val(age) < 0 || val(deprecated) < 0:
+		case ptr.Val(age) < 0 || ptr.Val(deprecated) < 0:
 			return nil, apierr.New("InvalidParameterValue", "A number of days cannot be negative.")
 		}
-		all = append(all, model.ImageCriterion{Providers: k.ImageProviders, Names: k.ImageNames, MaxAge: orDefault(age, -1), MaxDeprecated: orDefault(deprecated, -1)})
+		all = append(all, model.ImageCriterion{Providers: k.ImageProviders, Names: k.ImageNames, MaxAge: ptr.Or(age, -1), MaxDeprecated: ptr.Or(deprecated, -1)})
 	}
 	return &gen.ReplaceImageCriteriaInAllowedImagesSettingsResult{ReturnValue: yes}, changeAllowedImages(c, func(s *model.AllowedImages) { s.Criteria = all })
 }

@@ -13,10 +13,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func checkCopyImage(in *gen.CopyImageRequest) error {
-	if err := checkImageName(val(in.Name)); err != nil {
+	if err := checkImageName(ptr.Val(in.Name)); err != nil {
 		return err
 	}
 	if in.DestinationOutpostArn != nil {
@@ -39,12 +40,12 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	if err != nil {
 		return nil, err
 	}
-	if err := imageKind.check(val(in.SourceImageId)); err != nil {
+	if err := imageKind.check(ptr.Val(in.SourceImageId)); err != nil {
 		return nil, err
 	}
 	of := store.Images.Get(c, *in.SourceImageId)
 	switch {
-	case of == nil || !of.VisibleTo(c.Account, val(in.SourceRegion)) || imageBarred(c, of):
+	case of == nil || !of.VisibleTo(c.Account, ptr.Val(in.SourceRegion)) || imageBarred(c, of):
 		return nil, noImage(*in.SourceImageId)
 	case of.State != imageAvailable:
 		return nil, apierr.New("InvalidAMIID.Unavailable", "The image ID '%s' is no longer available", of.ID)
@@ -53,17 +54,17 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 		return nil, err
 	}
 	next := *of
-	next.ID, next.Owned, next.Name, next.Description, next.Created = ids.New(ids.Image), owner(c), *in.Name, orDefault(in.Description, of.Description), c.Now()
+	next.ID, next.Owned, next.Name, next.Description, next.Created = ids.New(ids.Image), c.Owner(), *in.Name, ptr.Or(in.Description, of.Description), c.Now()
 	next.OfImage, next.OfRegion, next.OfInstance = of.ID, of.Region, ""
 	next.Public, next.LaunchUsers, next.Tags = false, nil, tags["image"].Clone()
 	next.Protection, next.ProtectedUntil, next.Deprecated = "", time.Time{}, time.Time{}
-	if val(in.CopyImageTags) && of.Account == c.Account {
+	if ptr.Val(in.CopyImageTags) && of.Account == c.Account {
 		next.Tags = userTagsOf(of.Tags)
 		maps.Copy(next.Tags, tags["image"])
 	}
 	copied := func(id string) (string, error) {
 		s := store.Snapshots.Get(c, id)
-		if s == nil && val(in.Encrypted) {
+		if s == nil && ptr.Val(in.Encrypted) {
 			return "", apierr.New("UnsupportedOperation", "The image '%s' is an imported file, of which there are no encrypted copies. Its instances can have encrypted root volumes: say so when you launch them.", of.ID)
 		}
 		if s == nil { // an imported image's file

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerCreateImage(r *wire.Registry[*action.Call]) {
@@ -67,8 +68,8 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 		return nil, apierr.New("IncorrectState", "The instance '%s' has no root volume.", i.ID)
 	}
 	image := imageOf(c, i, v)
-	image.ID, image.Owned, image.Name, image.Description, image.Tags = ids.New(ids.Image), owner(c), *in.Name, val(in.Description), tags["image"].Clone()
-	reboot := state == model.StateRunning && !val(in.NoReboot)
+	image.ID, image.Owned, image.Name, image.Description, image.Tags = ids.New(ids.Image), c.Owner(), *in.Name, ptr.Val(in.Description), tags["image"].Clone()
+	reboot := state == model.StateRunning && !ptr.Val(in.NoReboot)
 	of := imageMaker{c: c, image: image, snapshot: model.Snapshot{
 		Description: "Created by CreateImage(" + i.ID + ") for " + image.ID, Tags: tags["snapshot"], Rebooted: reboot, Moment: ids.New(ids.Snapshot),
 	}}
@@ -157,13 +158,13 @@ func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*
 // root makes the snapshot of the root volume. Images say nothing of that but its size.
 func (m *imageMaker) root(v *model.Volume, x *gen.BlockDeviceMapping) error {
 	if x != nil && x.NoDevice != nil {
-		return apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be left out.", clip(*x.DeviceName))
+		return apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be left out.", apierr.Clip(*x.DeviceName))
 	}
 	if x != nil && x.Ebs != nil {
 		switch e := x.Ebs; {
 		case e.VolumeSize != nil && *e.VolumeSize < int64(v.SizeGiB):
 			return apierr.New("InvalidBlockDeviceMapping", "Volume of size %dGB is smaller than the root volume, expect size >= %dGB", *e.VolumeSize, v.SizeGiB)
-		case e.DeleteOnTermination != nil && !*e.DeleteOnTermination, e.SnapshotId != nil, orDefault(e.VolumeType, defaultVolumeType) != defaultVolumeType, e.Iops != nil, e.Throughput != nil:
+		case e.DeleteOnTermination != nil && !*e.DeleteOnTermination, e.SnapshotId != nil, ptr.Or(e.VolumeType, defaultVolumeType) != defaultVolumeType, e.Iops != nil, e.Throughput != nil:
 			return apierr.New("Unsupported", "The requested configuration is currently not supported: an image that says more of its root volume than the size. Say it when you launch instances.")
 		case e.VolumeSize != nil:
 			m.image.VirtualBytes = *e.VolumeSize << 30

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func checkExportImage(in *gen.ExportImageRequest) error {
@@ -20,10 +21,10 @@ func checkExportImage(in *gen.ExportImageRequest) error {
 		return missing("ImageId")
 	case in.DiskImageFormat == nil:
 		return missing("DiskImageFormat")
-	case in.S3ExportLocation == nil || val(in.S3ExportLocation.S3Bucket) == "":
+	case in.S3ExportLocation == nil || ptr.Val(in.S3ExportLocation.S3Bucket) == "":
 		return missing("S3ExportLocation.S3Bucket")
-	case len(val(in.S3ExportLocation.S3Prefix)) > 900: // a key has 1,024 bytes
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter S3Prefix is invalid. It is too long.", clip(*in.S3ExportLocation.S3Prefix))
+	case len(ptr.Val(in.S3ExportLocation.S3Prefix)) > 900: // a key has 1,024 bytes
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter S3Prefix is invalid. It is too long.", apierr.Clip(*in.S3ExportLocation.S3Prefix))
 	}
 	if err := cmp.Or(oneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
 		return err
@@ -58,8 +59,8 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 		return nil, err
 	}
 	t := &model.ImageTask{
-		ID: ids.New(ids.ExportImage), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["export-image-task"].Clone(),
-		Image: i.ID, Digest: i.Digest, Format: strings.ToUpper(*in.DiskImageFormat), Bucket: *in.S3ExportLocation.S3Bucket, Prefix: val(in.S3ExportLocation.S3Prefix), Role: orDefault(in.RoleName, "vmimport"),
+		ID: ids.New(ids.ExportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["export-image-task"].Clone(),
+		Image: i.ID, Digest: i.Digest, Format: strings.ToUpper(*in.DiskImageFormat), Bucket: *in.S3ExportLocation.S3Bucket, Prefix: ptr.Val(in.S3ExportLocation.S3Prefix), Role: ptr.Or(in.RoleName, "vmimport"),
 	}
 	if t.Digest == "" {
 		t.SnapshotID = i.SnapshotID

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // importFormats are those that a request may name, and what the disk must then be. An OVA is an archive with any disk.
@@ -26,23 +27,23 @@ const (
 
 // checkDisk refuses what a request cannot say of where a disk's file is.
 func checkDisk(format, address *string, in *gen.UserBucket) error {
-	if _, ok := importFormats[strings.ToUpper(val(format))]; !ok {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2 or VDI.", clip(*format))
+	if _, ok := importFormats[strings.ToUpper(ptr.Val(format))]; !ok {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2 or VDI.", apierr.Clip(*format))
 	}
 	switch {
 	case address != nil && in != nil:
 		return apierr.New("InvalidParameterCombination", "The parameters Url and UserBucket cannot be used together.")
-	case in != nil && (val(in.S3Bucket) == "" || val(in.S3Key) == ""):
+	case in != nil && (ptr.Val(in.S3Bucket) == "" || ptr.Val(in.S3Key) == ""):
 		return missing("UserBucket.S3Bucket and S3Key")
 	case in != nil:
 		return nil
-	case val(address) == "":
+	case ptr.Val(address) == "":
 		return missing("Url or UserBucket")
 	}
 	u, err := url.Parse(*address)
 	switch {
 	case err != nil || len(*address) > maxURL || u.Host == "" || !slices.Contains([]string{"https", "http", "s3"}, u.Scheme):
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Url is invalid. Expecting https://HOST/PATH or s3://BUCKET/KEY.", clip(*address))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Url is invalid. Expecting https://HOST/PATH or s3://BUCKET/KEY.", apierr.Clip(*address))
 	case u.User != nil:
 		return apierr.New("InvalidParameterValue", "The Url has a user's name in it. Use a URL that is signed, or a bucket.")
 	}
@@ -51,7 +52,7 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 
 // disk returns where a disk is that a request names, and how its task shows that.
 func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
-	shown = model.TaskDisk{Format: strings.ToUpper(val(format)), URL: val(address)}
+	shown = model.TaskDisk{Format: strings.ToUpper(ptr.Val(format)), URL: ptr.Val(address)}
 	from.Format = importFormats[shown.Format]
 	if in != nil {
 		shown.Bucket, shown.Key = *in.S3Bucket, *in.S3Key
@@ -99,12 +100,12 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 	if err != nil {
 		return nil, err
 	}
-	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["import-snapshot-task"].Clone(), State: model.TaskActive}
+	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["import-snapshot-task"].Clone(), State: model.TaskActive}
 	from, shown, err := a.disk(c, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
 	if err != nil {
 		return nil, err
 	}
-	shown.Description = val(in.DiskContainer.Description)
+	shown.Description = ptr.Val(in.DiskContainer.Description)
 	s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: cmp.Or(t.Description, "Created by the task "+t.ID), Import: from})
 	if err != nil {
 		return nil, err
@@ -124,10 +125,10 @@ func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.S
 		return nil, err
 	}
 	var err error
-	if s.KMSKey, s.Key, err = SnapshotKey(c, a.deps.Keys, &e.on, str(e.key)); err != nil {
+	if s.KMSKey, s.Key, err = SnapshotKey(c, a.deps.Keys, &e.on, ptr.NonZero(e.key)); err != nil {
 		return nil, err
 	}
-	s.Owned = owner(c)
+	s.Owned = c.Owner()
 	made, err := lifecycle.ImportSnapshot(c.Tx, s)
 	if errors.Is(err, lifecycle.ErrNoRepository) {
 		return nil, apierr.New("Unsupported", "There can be no import: %v.", err)
@@ -143,7 +144,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 		return apierr.New("InvalidParameterValue", "The request has %d DiskContainers. An image can have %d.", len(in.DiskContainers), maxContainer)
 	case len(in.LicenseSpecifications) > 0:
 		return apierr.New("UnsupportedOperation", "License configurations are not supported.")
-	case len(val(in.Description)) > maxDescription:
+	case len(ptr.Val(in.Description)) > maxDescription:
 		return checkSnapshotDescription(in.Description)
 	}
 	devices := map[string]bool{}
@@ -166,14 +167,14 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 			return err
 		}
 		if devices[device] {
-			return apierr.New("InvalidParameterValue", "The device '%s' is in more than one of the DiskContainers.", clip(device))
+			return apierr.New("InvalidParameterValue", "The device '%s' is in more than one of the DiskContainers.", apierr.Clip(device))
 		}
 		devices[device] = true
 	}
 	if err := cmp.Or(
 		oneOf("Architecture", in.Architecture, "x86_64", "arm64", "i386"), oneOf("Platform", in.Platform, "Linux", "Windows"),
 		oneOf("Hypervisor", in.Hypervisor, "xen"), oneOf("LicenseType", in.LicenseType, "AWS", "BYOL", "auto"),
-		checkBootMode(val(in.BootMode), "", false), checkEncryption(in.Encrypted, in.KmsKeyId),
+		checkBootMode(ptr.Val(in.BootMode), "", false), checkEncryption(in.Encrypted, in.KmsKeyId),
 	); err != nil {
 		return err
 	}
@@ -183,7 +184,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 
 // importedDevice is what a disk of an imported image is called.
 func importedDevice(i int, d *gen.ImageDiskContainer) string {
-	if val(d.DeviceName) != "" {
+	if ptr.Val(d.DeviceName) != "" {
 		return *d.DeviceName
 	}
 	return "/dev/sd" + string(rune('a'+i)) + map[bool]string{true: "1"}[i == 0]
@@ -202,8 +203,8 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 		return nil, err
 	}
 	t := &model.ImageTask{
-		ID: ids.New(ids.ImportImage), Owned: owner(c), Created: c.Now(), Description: val(in.Description), Tags: tags["import-image-task"].Clone(), State: model.TaskActive,
-		Arch: orDefault(in.Architecture, "x86_64"), BootMode: val(in.BootMode), Platform: orDefault(in.Platform, "Linux"),
+		ID: ids.New(ids.ImportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["import-image-task"].Clone(), State: model.TaskActive,
+		Arch: ptr.Or(in.Architecture, "x86_64"), BootMode: ptr.Val(in.BootMode), Platform: ptr.Or(in.Platform, "Linux"),
 	}
 	for i, d := range in.DiskContainers {
 		var shown model.TaskDisk
@@ -223,7 +224,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 			}
 			shown.Snapshot = s.ID
 		}
-		shown.Device, shown.Description = importedDevice(i, d), val(d.Description)
+		shown.Device, shown.Description = importedDevice(i, d), ptr.Val(d.Description)
 		t.Disks = append(t.Disks, shown)
 	}
 	if err := store.ImageTasks.Put(c.Tx, t); err != nil {
@@ -292,11 +293,11 @@ func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapsho
 	progress, message := taskProgress(r, t)
 	id, s := shownSnapshot(r, d)
 	out := &gen.SnapshotTaskDetail{
-		Description: &d.Description, DiskImageSize: imageSize(d.Bytes), Encrypted: new(s != nil && s.KMSKey != ""), Format: str(d.Format), Progress: progress, SnapshotId: id,
-		Status: new(taskStatus(t)), StatusMessage: message, Url: str(d.URL), UserBucket: toUserBucket(d),
+		Description: &d.Description, DiskImageSize: imageSize(d.Bytes), Encrypted: new(s != nil && s.KMSKey != ""), Format: ptr.NonZero(d.Format), Progress: progress, SnapshotId: id,
+		Status: new(taskStatus(t)), StatusMessage: message, Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 	}
 	if s != nil {
-		out.KmsKeyId = str(s.KMSKey)
+		out.KmsKeyId = ptr.NonZero(s.KMSKey)
 	}
 	return &gen.ImportSnapshotTask{ImportTaskId: &t.ID, Description: &t.Description, SnapshotTaskDetail: out, Tags: toTags(t.Tags)}
 }
@@ -304,14 +305,14 @@ func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapsho
 func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask {
 	progress, message := taskProgress(r, t)
 	out := &gen.ImportImageTask{
-		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: &t.Platform, ImageId: str(t.Image), Encrypted: new(false),
-		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: str(t.BootMode), Tags: toTags(t.Tags),
+		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: &t.Platform, ImageId: ptr.NonZero(t.Image), Encrypted: new(false),
+		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: ptr.NonZero(t.BootMode), Tags: toTags(t.Tags),
 	}
 	for _, d := range t.Disks {
 		id, s := shownSnapshot(r, d)
 		x := &gen.SnapshotDetail{
-			Description: str(d.Description), DeviceName: &d.Device, DiskImageSize: imageSize(d.Bytes), Format: str(d.Format), SnapshotId: id,
-			Status: new(taskStatus(t)), Url: str(d.URL), UserBucket: toUserBucket(d),
+			Description: ptr.NonZero(d.Description), DeviceName: &d.Device, DiskImageSize: imageSize(d.Bytes), Format: ptr.NonZero(d.Format), SnapshotId: id,
+			Status: new(taskStatus(t)), Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 		}
 		if id != nil {
 			x.Status = new(model.TaskCompleted)

@@ -2,12 +2,14 @@ package ec2
 
 import (
 	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerRegisterImage(r *wire.Registry[*action.Call]) {
@@ -28,21 +30,21 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 		return nil, err
 	}
 	if in.Architecture != nil && *in.Architecture != base.Arch {
-		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' is not that of the snapshot's programs, '%s'.", clip(*in.Architecture), base.Arch)
+		return nil, apierr.New("InvalidParameterValue", "The architecture '%s' is not that of the snapshot's programs, '%s'.", apierr.Clip(*in.Architecture), base.Arch)
 	}
-	if err := imageNameIsFree(c, val(in.Name)); err != nil {
+	if err := imageNameIsFree(c, ptr.Val(in.Name)); err != nil {
 		return nil, err
 	}
 	made, err := RegisterLocalImage(c.Tx, LocalImage{
-		Owner: owner(c), Name: val(in.Name), Description: val(in.Description), Digest: base.Digest, Source: base.Source,
-		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: val(in.RootDeviceName),
-		BootMode: orDefault(in.BootMode, base.BootMode), TPM: val(in.TpmSupport), Tags: tags["image"],
+		Owner: c.Owner(), Name: ptr.Val(in.Name), Description: ptr.Val(in.Description), Digest: base.Digest, Source: base.Source,
+		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: ptr.Val(in.RootDeviceName),
+		BootMode: ptr.Or(in.BootMode, base.BootMode), TPM: ptr.Val(in.TpmSupport), Tags: tags["image"],
 	})
 	if err != nil {
 		return nil, err
 	}
 	next := *made
-	next.SnapshotID, next.IMDSSupport = base.SnapshotID, val(in.ImdsSupport)
+	next.SnapshotID, next.IMDSSupport = base.SnapshotID, ptr.Val(in.ImdsSupport)
 	if next.UefiData, err = uefiData(c, in.UefiData, next.BootMode); err != nil {
 		return nil, err
 	}
@@ -61,7 +63,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 		}
 	}
 	// Terraform replaces an image that shows anything else than it asked for.
-	next.ENASupport, next.BootMode = orDefault(in.EnaSupport, true), orDefault(in.BootMode, base.BootMode)
+	next.ENASupport, next.BootMode = ptr.Or(in.EnaSupport, true), ptr.Or(in.BootMode, base.BootMode)
 	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
 }
 
@@ -73,11 +75,11 @@ func refuseRegister(in *gen.RegisterImageRequest) error {
 	switch {
 	case in.ImageLocation != nil:
 		return unsupported("Images in S3 are")
-	case in.KernelId != nil || in.RamdiskId != nil || val(in.VirtualizationType) == "paravirtual":
+	case in.KernelId != nil || in.RamdiskId != nil || ptr.Val(in.VirtualizationType) == "paravirtual":
 		return unsupported("Paravirtual images are")
 	case len(in.BillingProducts) > 0:
 		return unsupported("Billing products are")
-	case val(in.Name) == "":
+	case ptr.Val(in.Name) == "":
 		return missing("Name")
 	}
 	return nil
@@ -85,16 +87,16 @@ func refuseRegister(in *gen.RegisterImageRequest) error {
 
 // contentOf returns the image whose snapshot the root device is to be made of.
 func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, error) {
-	root, snapshot := cmp.Or(val(in.RootDeviceName), "/dev/xvda"), ""
+	root, snapshot := cmp.Or(ptr.Val(in.RootDeviceName), "/dev/xvda"), ""
 	for _, m := range in.BlockDeviceMappings {
 		switch {
 		case m.NoDevice != nil || m.VirtualName != nil:
-		case val(m.DeviceName) == root && m.Ebs != nil:
-			snapshot = val(m.Ebs.SnapshotId)
+		case ptr.Val(m.DeviceName) == root && m.Ebs != nil:
+			snapshot = ptr.Val(m.Ebs.SnapshotId)
 		}
 	}
 	if snapshot == "" {
-		return nil, apierr.New("InvalidBlockDeviceMapping", "The root device '%s' has no snapshot in the block device mappings.", clip(root))
+		return nil, apierr.New("InvalidBlockDeviceMapping", "The root device '%s' has no snapshot in the block device mappings.", apierr.Clip(root))
 	}
 	for i := range imagesOf(c) {
 		if i.SnapshotID == snapshot {
@@ -105,5 +107,5 @@ func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, erro
 	if err != nil {
 		return nil, err
 	}
-	return &model.Image{Arch: orDefault(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}, nil
+	return &model.Image{Arch: ptr.Or(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}, nil
 }

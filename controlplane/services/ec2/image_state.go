@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // An image that its owner disabled: nobody starts anything of it, and lists pass it over unless asked.
@@ -42,7 +43,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 	})
 	wire.Handle(r, spec("EnableImageDeprecation"), func(c *action.Call, in *gen.EnableImageDeprecationRequest) (*gen.EnableImageDeprecationResult, error) {
 		return &gen.EnableImageDeprecationResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
-			at := val(in.DeprecateAt)
+			at := ptr.Val(in.DeprecateAt)
 			if at.Before(c.Now()) || at.After(c.Now().AddDate(latestDeprecation, 0, 0)) {
 				return apierr.New("InvalidParameterValue", "Value (%s) for parameter deprecateAt is invalid. It must be in the future, and at most %d years ahead.", at.Format(time.RFC3339), latestDeprecation)
 			}
@@ -58,7 +59,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 	})
 	wire.Handle(r, spec("EnableImageDeregistrationProtection"), func(c *action.Call, in *gen.EnableImageDeregistrationProtectionRequest) (*gen.EnableImageDeregistrationProtectionResult, error) {
 		return &gen.EnableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
-			if i.Protection = protected; val(in.WithCooldown) {
+			if i.Protection = protected; ptr.Val(in.WithCooldown) {
 				i.Protection = protectedCooldown
 			}
 			return nil
@@ -77,7 +78,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 
 // changeImage changes an image of the caller's, which may be disabled.
 func changeImage(c *action.Call, id *string, change func(*model.Image) error) error {
-	i := store.Images.Get(c, val(id))
+	i := store.Images.Get(c, ptr.Val(id))
 	if i == nil || !i.OwnedBy(c.Account, c.Region) || i.State != imageDisabled {
 		var err error
 		if i, err = ownImage(c, id); err != nil {

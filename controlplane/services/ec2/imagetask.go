@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
@@ -93,7 +94,7 @@ func taskStatus(t *model.ImageTask) string {
 // it ended.
 func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string) {
 	if t.State != model.TaskActive {
-		return nil, str(t.Message)
+		return nil, ptr.NonZero(t.Message)
 	}
 	done, stage := t.Progress, t.Stage
 	if len(t.Disks) > 0 {
@@ -109,7 +110,7 @@ func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string)
 		}
 		done /= len(t.Disks)
 	}
-	return new(strconv.Itoa(done)), str(stage)
+	return new(strconv.Itoa(done)), ptr.NonZero(stage)
 }
 
 func (a *API) moreImageTasks(c *action.Call) error {
@@ -122,7 +123,7 @@ func (a *API) moreImageTasks(c *action.Call) error {
 
 // cancellable returns a task of the caller's that has not ended.
 func cancellable(c *action.Call, k idKind, id *string) (*model.ImageTask, error) {
-	t, err := require(c, k, store.ImageTasks, val(id))
+	t, err := require(c, k, store.ImageTasks, ptr.Val(id))
 	if err == nil && t.State != model.TaskActive {
 		return nil, apierr.New("IncorrectState", "The task '%s' is %s: only one that is active can be cancelled.", t.ID, taskStatus(t))
 	}
@@ -141,7 +142,7 @@ func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) 
 	if err != nil {
 		return nil, err
 	}
-	return &gen.CancelImportTaskResult{ImportTaskId: &t.ID, PreviousState: &t.State, State: new(model.TaskDeleted)}, lifecycle.CancelTask(c.Tx, t, val(in.CancelReason))
+	return &gen.CancelImportTaskResult{ImportTaskId: &t.ID, PreviousState: &t.State, State: new(model.TaskDeleted)}, lifecycle.CancelTask(c.Tx, t, ptr.Val(in.CancelReason))
 }
 
 func (a *API) cancelExportTask(c *action.Call, in *gen.CancelExportTaskRequest) (*gen.CancelExportTaskResult, error) {
@@ -158,7 +159,7 @@ func (a *API) bucket(c *action.Call, name string) (place string, err error) {
 		place = a.deps.ImageBuckets[name]
 	}
 	if place == "" {
-		return "", apierr.New("InvalidParameter", "There is no bucket '%s' for images: the operator names those that there are with --image-bucket.", clip(name))
+		return "", apierr.New("InvalidParameter", "There is no bucket '%s' for images: the operator names those that there are with --image-bucket.", apierr.Clip(name))
 	}
 	return place, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInsights(r *wire.Registry[*action.Call]) {
@@ -50,12 +51,12 @@ func insightsEnd(parameter, s string) (string, error) {
 			return id, k.check(id)
 		}
 	}
-	return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting an instance, a network interface or an internet gateway.", clip(s), parameter)
+	return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. Expecting an instance, a network interface or an internet gateway.", apierr.Clip(s), parameter)
 }
 
 // parseInsightsPath checks all values of a request.
 func parseInsightsPath(in *gen.CreateNetworkInsightsPathRequest) (p model.InsightsPath, err error) {
-	if p.Source, err = insightsEnd("source", val(in.Source)); err != nil {
+	if p.Source, err = insightsEnd("source", ptr.Val(in.Source)); err != nil {
 		return p, err
 	}
 	if in.Destination != nil {
@@ -63,7 +64,7 @@ func parseInsightsPath(in *gen.CreateNetworkInsightsPathRequest) (p model.Insigh
 			return p, err
 		}
 	}
-	p.Protocol = val(in.Protocol)
+	p.Protocol = ptr.Val(in.Protocol)
 	p.Filters = in.FilterAtSource != nil || in.FilterAtDestination != nil
 	if p.Filters && (in.SourceIp != nil || in.DestinationIp != nil || in.DestinationPort != nil) {
 		return p, apierr.New("InvalidParameterCombination", "FilterAtSource and FilterAtDestination cannot be used with sourceIp, destinationIp or destinationPort")
@@ -81,10 +82,10 @@ func parseInsightsPath(in *gen.CreateNetworkInsightsPathRequest) (p model.Insigh
 		if p.AtSource.Destination, err = parseAddress(in.DestinationIp); err != nil {
 			return p, err
 		}
-		if port := val(in.DestinationPort); in.DestinationPort != nil && (port < 1 || port > 65535) {
+		if port := ptr.Val(in.DestinationPort); in.DestinationPort != nil && (port < 1 || port > 65535) {
 			return p, apierr.New("InvalidParameterValue", "Value (%d) for parameter destinationPort is invalid. Expecting 1 to 65535.", port)
 		}
-		p.AtSource.ToPort = int(val(in.DestinationPort))
+		p.AtSource.ToPort = int(ptr.Val(in.DestinationPort))
 	}
 	if p.Destination == "" && !p.AtSource.Destination.IsValid() {
 		return p, missing("destination")
@@ -151,13 +152,13 @@ func (a *API) createNetworkInsightsPath(c *action.Call, in *gen.CreateNetworkIns
 	if err := a.within(c, quotaInsightsPaths, count(ownedRows(store.InsightsPaths)(c), nil), 1); err != nil {
 		return nil, err
 	}
-	p.ID, p.Owned, p.Created, p.Tags = ids.New(ids.InsightsPath), owner(c), c.Now(), tags["network-insights-path"].Clone()
+	p.ID, p.Owned, p.Created, p.Tags = ids.New(ids.InsightsPath), c.Owner(), c.Now(), tags["network-insights-path"].Clone()
 	c.Made = p.ID
 	return &gen.CreateNetworkInsightsPathResult{NetworkInsightsPath: toInsightsPath(&p)}, store.InsightsPaths.Put(c.Tx, &p)
 }
 
 func (a *API) deleteNetworkInsightsPath(c *action.Call, in *gen.DeleteNetworkInsightsPathRequest) (*gen.DeleteNetworkInsightsPathResult, error) {
-	p, err := require(c, insightsPathKind, store.InsightsPaths, val(in.NetworkInsightsPathId))
+	p, err := require(c, insightsPathKind, store.InsightsPaths, ptr.Val(in.NetworkInsightsPathId))
 	if err != nil {
 		return nil, err
 	}
@@ -220,7 +221,7 @@ func arnOf(o model.Owned, id string) *string {
 		ids.NATGateway: "natgateway", ids.Peering: "vpc-peering-connection", ids.Subnet: "subnet", ids.VPC: "vpc",
 	}
 	prefix, _, _ := strings.Cut(id, "-")
-	return new("arn:aws:ec2:" + o.Region + ":" + o.Account + ":" + types[prefix] + "/" + id)
+	return new(o.ARNOf("ec2", types[prefix]+"/"+id))
 }
 
 func addr(a netip.Addr) *string {
@@ -233,7 +234,7 @@ func addr(a netip.Addr) *string {
 func toInsightsPath(p *model.InsightsPath) *gen.NetworkInsightsPath {
 	out := &gen.NetworkInsightsPath{
 		NetworkInsightsPathId: &p.ID, NetworkInsightsPathArn: arnOf(p.Owned, p.ID), CreatedDate: &p.Created, Protocol: &p.Protocol,
-		Source: &p.Source, SourceArn: arnOf(p.Owned, p.Source), Destination: str(p.Destination), DestinationArn: arnOf(p.Owned, p.Destination), Tags: tagsOrEmpty(p.Tags),
+		Source: &p.Source, SourceArn: arnOf(p.Owned, p.Source), Destination: ptr.NonZero(p.Destination), DestinationArn: arnOf(p.Owned, p.Destination), Tags: tagsOrEmpty(p.Tags),
 	}
 	if p.Filters {
 		out.FilterAtSource, out.FilterAtDestination = toInsightsFilter(p.AtSource), toInsightsFilter(p.AtDestination)
@@ -275,7 +276,7 @@ func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkI
 	if err := checkStartAnalysis(in); err != nil {
 		return nil, err
 	}
-	p, err := require(c, insightsPathKind, store.InsightsPaths, val(in.NetworkInsightsPathId))
+	p, err := require(c, insightsPathKind, store.InsightsPaths, ptr.Val(in.NetworkInsightsPathId))
 	if err != nil {
 		return nil, err
 	}
@@ -287,7 +288,7 @@ func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkI
 		return nil, err
 	}
 	n := &model.InsightsAnalysis{
-		ID: ids.New(ids.InsightsResult), Owned: owner(c), Path: p.ID, Started: c.Now(), Tags: tags["network-insights-analysis"].Clone(),
+		ID: ids.New(ids.InsightsResult), Owned: c.Owner(), Path: p.ID, Started: c.Now(), Tags: tags["network-insights-analysis"].Clone(),
 		Result: withFilters(p, reach.Walk(c, reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p)})),
 	}
 	c.Made = n.ID
@@ -326,7 +327,7 @@ func withFilters(p *model.InsightsPath, got model.Reachability) model.Reachabili
 }
 
 func (a *API) deleteNetworkInsightsAnalysis(c *action.Call, in *gen.DeleteNetworkInsightsAnalysisRequest) (*gen.DeleteNetworkInsightsAnalysisResult, error) {
-	n, err := require(c, insightsAnalysisKind, store.InsightsAnalyses, val(in.NetworkInsightsAnalysisId))
+	n, err := require(c, insightsAnalysisKind, store.InsightsAnalyses, ptr.Val(in.NetworkInsightsAnalysisId))
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // toAnalysis shows an analysis as EC2 does: the components in order, or why there is no
@@ -83,7 +84,7 @@ func aclNumber(protocol string) *string {
 	if n, err := parseACLProtocol(protocol); err == nil {
 		return &n
 	}
-	return str(protocol)
+	return ptr.NonZero(protocol)
 }
 
 func toAnalysisEntry(e model.ACLEntry) *gen.AnalysisAclRule {
@@ -109,7 +110,7 @@ func toAnalysisRule(s model.SecurityRule) *gen.AnalysisSecurityGroupRule {
 	if s.ID == "" {
 		return nil
 	}
-	out := &gen.AnalysisSecurityGroupRule{Direction: direction(s.Egress), Protocol: protocolText(s.Protocol), SecurityGroupId: str(s.Source), PrefixListId: str(s.PrefixList)}
+	out := &gen.AnalysisSecurityGroupRule{Direction: direction(s.Egress), Protocol: protocolText(s.Protocol), SecurityGroupId: ptr.NonZero(s.Source), PrefixListId: ptr.NonZero(s.PrefixList)}
 	if s.CIDR.IsValid() {
 		out.Cidr = new(s.CIDR.String())
 	}
@@ -130,7 +131,7 @@ func toAnalysisRoute(x model.Route) *gen.AnalysisRouteTableRoute {
 	if x.Target == "" {
 		return nil
 	}
-	out := &gen.AnalysisRouteTableRoute{DestinationPrefixListId: str(x.PrefixList), Origin: &x.Origin}
+	out := &gen.AnalysisRouteTableRoute{DestinationPrefixListId: ptr.NonZero(x.PrefixList), Origin: &x.Origin}
 	if x.Destination.IsValid() {
 		out.DestinationCidr = new(x.Destination.String())
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstances(r *wire.Registry[*action.Call]) {
@@ -105,7 +106,7 @@ var instanceListing = &listing[*instanceRow]{
 
 // getInstance returns the caller's instance.
 func getInstance(c *action.Call, id *string) (*instanceRow, error) {
-	rows, err := instanceListing.named(c, []string{val(id)})
+	rows, err := instanceListing.named(c, []string{ptr.Val(id)})
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +158,7 @@ var (
 func (a *API) toInstance(i *instanceRow) *gen.Instance {
 	out := &gen.Instance{
 		AmiLaunchIndex: new(int64(i.LaunchIndex)), ImageId: &i.ImageID, InstanceId: &i.ID, InstanceType: &i.Type,
-		KeyName: str(i.KeyName), LaunchTime: &i.LaunchTime, Monitoring: monitoring(i), Architecture: &i.Arch, ClientToken: &i.ClientToken,
+		KeyName: ptr.NonZero(i.KeyName), LaunchTime: &i.LaunchTime, Monitoring: monitoring(i), Architecture: &i.Arch, ClientToken: &i.ClientToken,
 		Placement:      toPlacement(i),
 		PrivateDnsName: empty, PublicDnsName: empty, ProductCodes: []*gen.ProductCode{}, State: toState(i.state),
 		StateTransitionReason: new(transition(i)), StateReason: stateReason(i), EbsOptimized: &i.EBSOptimized, EnaSupport: yes,
@@ -165,7 +166,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		BlockDeviceMappings: []*gen.InstanceBlockDeviceMapping{}, NetworkInterfaces: []*gen.InstanceNetworkInterface{},
 		SecurityGroups: []*gen.GroupIdentifier{}, Tags: toTags(i.Tags), CpuOptions: a.cpuOptions(i),
 		CapacityReservationSpecification: reservationSpec(i.Placement),
-		CapacityReservationId:            str(inReservation(i)),
+		CapacityReservationId:            ptr.NonZero(inReservation(i)),
 		HibernationOptions:               hibernation[i.Hibernation],
 		EnclaveOptions:                   noEnclave,
 		MetadataOptions:                  metadataOptions(i.Instance, "applied"),
@@ -285,7 +286,7 @@ func (a *API) getConsoleOutput(c *action.Call, in *gen.GetConsoleOutputRequest) 
 	if a.deps.Console == nil {
 		return nil, apierr.New("UnsupportedOperation", "This server has no way to the hosts' consoles.")
 	}
-	data, at, err := a.deps.Console(c, i.boot.Host, i.ID, val(in.Latest))
+	data, at, err := a.deps.Console(c, i.boot.Host, i.ID, ptr.Val(in.Latest))
 	if err != nil {
 		return nil, apierr.WithStatus(503, "Unavailable", "The console of instance '%s' cannot be read: %v", i.ID, err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceAttributes(r *wire.Registry[*action.Call]) {
@@ -29,7 +30,7 @@ func (a *API) describeInstanceAttribute(c *action.Call, in *gen.DescribeInstance
 		return nil, err
 	}
 	out := &gen.InstanceAttribute{InstanceId: &i.ID}
-	text := func(s string) *gen.AttributeValue { return &gen.AttributeValue{Value: str(s)} }
+	text := func(s string) *gen.AttributeValue { return &gen.AttributeValue{Value: ptr.NonZero(s)} }
 	flag := func(b bool) *gen.AttributeBooleanValue { return &gen.AttributeBooleanValue{Value: &b} }
 	switch *in.Attribute {
 	case "instanceType":
@@ -118,7 +119,7 @@ func oldForm(in *gen.ModifyInstanceAttributeRequest) error {
 	flag := func() (*gen.AttributeBooleanValue, error) {
 		b, err := strconv.ParseBool(*in.Value)
 		if err != nil {
-			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter value is invalid. Expecting true or false.", clip(*in.Value))
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter value is invalid. Expecting true or false.", apierr.Clip(*in.Value))
 		}
 		return &gen.AttributeBooleanValue{Value: &b}, nil
 	}
@@ -173,22 +174,22 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		row("userData", true, func(i *model.Instance) { i.UserData = slices.Clone(v.Value) })
 	}
 	if v := in.DisableApiTermination; v != nil {
-		row("disableApiTermination", false, func(i *model.Instance) { i.NoAPITerminate = val(v.Value) })
+		row("disableApiTermination", false, func(i *model.Instance) { i.NoAPITerminate = ptr.Val(v.Value) })
 	}
 	if v := in.DisableApiStop; v != nil {
-		row("disableApiStop", false, func(i *model.Instance) { i.NoAPIStop = val(v.Value) })
+		row("disableApiStop", false, func(i *model.Instance) { i.NoAPIStop = ptr.Val(v.Value) })
 	}
 	if v := in.InstanceInitiatedShutdownBehavior; v != nil {
-		if err := oneOf("instanceInitiatedShutdownBehavior", new(val(v.Value)), "stop", "terminate"); err != nil {
+		if err := oneOf("instanceInitiatedShutdownBehavior", new(ptr.Val(v.Value)), "stop", "terminate"); err != nil {
 			return nil, err
 		}
 		row("instanceInitiatedShutdownBehavior", false, func(i *model.Instance) { i.ShutdownAction = *v.Value })
 	}
 	if v := in.EbsOptimized; v != nil {
-		row("ebsOptimized", true, func(i *model.Instance) { i.EBSOptimized = val(v.Value) })
+		row("ebsOptimized", true, func(i *model.Instance) { i.EBSOptimized = ptr.Val(v.Value) })
 	}
 	if v := in.SourceDestCheck; v != nil {
-		out = append(out, instanceChange{"sourceDestCheck", false, func(c *action.Call, i *instanceRow) error { return setSourceDestCheck(c, i, val(v.Value)) }})
+		out = append(out, instanceChange{"sourceDestCheck", false, func(c *action.Call, i *instanceRow) error { return setSourceDestCheck(c, i, ptr.Val(v.Value)) }})
 	}
 	if len(in.Groups) > 0 {
 		out = append(out, instanceChange{"groupSet", false, func(c *action.Call, i *instanceRow) error { return a.setGroups(c, i, in.Groups) }})
@@ -197,13 +198,13 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		out = append(out, instanceChange{"blockDeviceMapping", false, func(c *action.Call, i *instanceRow) error { return setMappings(c, i, in.BlockDeviceMappings) }})
 	}
 	if v := in.EnaSupport; v != nil {
-		if !val(v.Value) {
+		if !ptr.Val(v.Value) {
 			return nil, apierr.New("InvalidParameterValue", "ENA support cannot be taken away once it is set.")
 		}
 		row("enaSupport", true, func(*model.Instance) {})
 	}
 	if v := in.SriovNetSupport; v != nil {
-		if err := oneOf("sriovNetSupport", new(val(v.Value)), "simple"); err != nil {
+		if err := oneOf("sriovNetSupport", new(ptr.Val(v.Value)), "simple"); err != nil {
 			return nil, err
 		}
 		row("sriovNetSupport", true, func(*model.Instance) {})
@@ -278,7 +279,7 @@ func (a *API) setGroups(c *action.Call, i *instanceRow, groups []string) error {
 // setMappings changes what becomes of volumes when the instance is terminated.
 func setMappings(c *action.Call, i *instanceRow, all []*gen.InstanceBlockDeviceMappingSpecification) error {
 	for _, m := range all {
-		if m == nil || val(m.DeviceName) == "" {
+		if m == nil || ptr.Val(m.DeviceName) == "" {
 			return missing("BlockDeviceMapping.DeviceName")
 		}
 		var found *model.Volume
@@ -289,14 +290,14 @@ func setMappings(c *action.Call, i *instanceRow, all []*gen.InstanceBlockDeviceM
 		}
 		switch {
 		case found == nil:
-			return apierr.New("InvalidInstanceAttributeValue", "No device is currently mapped at %s", clip(*m.DeviceName))
+			return apierr.New("InvalidInstanceAttributeValue", "No device is currently mapped at %s", apierr.Clip(*m.DeviceName))
 		case m.NoDevice != nil || m.VirtualName != nil || m.Ebs == nil:
 			return apierr.New("InvalidParameterCombination", "Only deleteOnTermination can be changed of the mapping of %s", *m.DeviceName)
 		case m.Ebs.VolumeId != nil && *m.Ebs.VolumeId != found.ID:
 			return apierr.New("InvalidInstanceAttributeValue", "The volume at %s is %s", *m.DeviceName, found.ID)
 		}
 		next := *found
-		next.DeleteOnTermination = orDefault(m.Ebs.DeleteOnTermination, true)
+		next.DeleteOnTermination = ptr.Or(m.Ebs.DeleteOnTermination, true)
 		if err := store.Volumes.Put(c.Tx, &next); err != nil {
 			return err
 		}

@@ -2,18 +2,20 @@ package ec2
 
 import (
 	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceNames(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ModifyPrivateDnsNameOptions", Mutates: true, Resource: "instance"}, a.modifyPrivateNames)
 	wire.Check(r, "ModifyPrivateDnsNameOptions", func(in *gen.ModifyPrivateDnsNameOptionsRequest) error {
-		if val(in.EnableResourceNameDnsAAAARecord) {
+		if ptr.Val(in.EnableResourceNameDnsAAAARecord) {
 			return refuseIPv6("EnableResourceNameDnsAAAARecord")
 		}
 		return oneOf("privateDnsHostnameType", in.PrivateDnsHostnameType, model.NameByAddress, model.NameByResource)
@@ -25,7 +27,7 @@ func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 	if p == nil {
 		return nil
 	}
-	if val(p.EnableResourceNameDnsAAAARecord) {
+	if ptr.Val(p.EnableResourceNameDnsAAAARecord) {
 		return refuseIPv6("EnableResourceNameDnsAAAARecord")
 	}
 	return oneOf("hostnameType", p.HostnameType, model.NameByAddress, model.NameByResource)
@@ -38,7 +40,7 @@ func named(i *model.Instance, eni *model.Interface, s *model.Subnet, asked *gen.
 		i.Hostname, i.ARecord = hostnameType(s), s.ARecord
 	}
 	if asked != nil {
-		i.Hostname, i.ARecord = orDefault(asked.HostnameType, i.Hostname), orDefault(asked.EnableResourceNameDnsARecord, i.ARecord)
+		i.Hostname, i.ARecord = ptr.Or(asked.HostnameType, i.Hostname), ptr.Or(asked.EnableResourceNameDnsARecord, i.ARecord)
 	}
 	i.HostPrivateDNS = privateLabel(i, eni)
 }
@@ -86,8 +88,8 @@ func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOpt
 	}
 	next := *i.Instance
 	next.Hostname, next.ARecord = privateNames(i)
-	next.Hostname = orDefault(in.PrivateDnsHostnameType, next.Hostname)
-	next.ARecord = orDefault(in.EnableResourceNameDnsARecord, next.ARecord)
+	next.Hostname = ptr.Or(in.PrivateDnsHostnameType, next.Hostname)
+	next.ARecord = ptr.Or(in.EnableResourceNameDnsARecord, next.ARecord)
 	primary, was := i.primary(), i.Hostname
 	switch {
 	case primary == nil:

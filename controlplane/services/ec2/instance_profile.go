@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
@@ -23,10 +24,10 @@ func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
 // askedProfile returns the instance profile that a request names, or nil if it names none. It
 // must have a role: a guest would get nothing by it.
 func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSpecification) (*model.InstanceProfile, error) {
-	if spec == nil || val(spec.Name) == "" && val(spec.Arn) == "" {
+	if spec == nil || ptr.Val(spec.Name) == "" && ptr.Val(spec.Arn) == "" {
 		return nil, nil
 	}
-	name, arn := val(spec.Name), val(spec.Arn)
+	name, arn := ptr.Val(spec.Name), ptr.Val(spec.Arn)
 	if name != "" && arn != "" {
 		return nil, apierr.New("InvalidParameterCombination", "The parameter 'iamInstanceProfile.name' may not be used in combination with 'iamInstanceProfile.arn'")
 	}
@@ -36,9 +37,9 @@ func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSp
 	p := store.InstanceProfiles.First(r, "name", store.IAMName(account, "instance-profile", name))
 	switch {
 	case arn != "" && (p == nil || p.ARN() != arn):
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.arn is invalid. Invalid IAM Instance Profile ARN", clip(arn))
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.arn is invalid. Invalid IAM Instance Profile ARN", apierr.Clip(arn))
 	case p == nil:
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.name is invalid. Invalid IAM Instance Profile name", clip(name))
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.name is invalid. Invalid IAM Instance Profile name", apierr.Clip(name))
 	case p.Role == "":
 		return nil, apierr.New("InvalidParameterValue", "IAM Instance Profile \"%s\" has no associated IAM Roles", p.ARN())
 	}
@@ -82,7 +83,7 @@ func associateProfile(c *action.Call, in *gen.AssociateIamInstanceProfileRequest
 }
 
 func replaceProfile(c *action.Call, in *gen.ReplaceIamInstanceProfileAssociationRequest) (*gen.ReplaceIamInstanceProfileAssociationResult, error) {
-	i, err := byProfileAssociation(c, val(in.AssociationId))
+	i, err := byProfileAssociation(c, ptr.Val(in.AssociationId))
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +92,7 @@ func replaceProfile(c *action.Call, in *gen.ReplaceIamInstanceProfileAssociation
 }
 
 func disassociateProfile(c *action.Call, in *gen.DisassociateIamInstanceProfileRequest) (*gen.DisassociateIamInstanceProfileResult, error) {
-	i, err := byProfileAssociation(c, val(in.AssociationId))
+	i, err := byProfileAssociation(c, ptr.Val(in.AssociationId))
 	if err != nil {
 		return nil, err
 	}

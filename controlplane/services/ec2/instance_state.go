@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
@@ -64,7 +65,7 @@ func wrongState(i *model.Instance, verb string) error {
 }
 
 func (a *API) startInstances(c *action.Call, in *gen.StartInstancesRequest) (*gen.StartInstancesResult, error) {
-	if val(in.AdditionalInfo) != "" {
+	if ptr.Val(in.AdditionalInfo) != "" {
 		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: additionalInfo.")
 	}
 	check := func(i *model.Instance, s model.State) error {
@@ -184,11 +185,11 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 			return wrongState(i, "stopped")
 		case s == model.StatePending && lifecycle.Boot(c, i).IsFirst() && !lifecycle.AwaitsHost(c, i):
 			return apierr.New("IncorrectInstanceState", "Instance '%s' cannot be stopped as it has never reached the 'running' state.", i.ID)
-		case val(in.Hibernate) && !i.Hibernation:
+		case ptr.Val(in.Hibernate) && !i.Hibernation:
 			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation. Launch it with HibernationOptions.Configured.", i.ID)
-		case val(in.Hibernate) && i.Effective() == model.WantRunning && !settledGuest(c, i):
+		case ptr.Val(in.Hibernate) && i.Effective() == model.WantRunning && !settledGuest(c, i):
 			return apierr.New("IncorrectInstanceState", "The instance '%s' is not ready to hibernate: it is starting or moving, or a device is being attached or detached. Try again in a moment.", i.ID)
-		case i.Spot.Request != "" && !val(store.SpotRequests.Get(c, i.Spot.Request)).Persistent:
+		case i.Spot.Request != "" && !ptr.Val(store.SpotRequests.Get(c, i.Spot.Request)).Persistent:
 			return apierr.New("UnsupportedOperation", "You can't stop the Spot Instance '%s' because it is associated with a one-time Spot Instance request.", i.ID)
 		case i.NoAPIStop:
 			return apierr.New("OperationNotPermitted", "The instance '%s' may not be stopped. Modify its 'disableApiStop' instance attribute and try again.", i.ID)
@@ -196,10 +197,10 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 		return nil
 	}
 	changes, err := changeStates(c, in.InstanceIds, check, func(i *model.Instance, _ model.State) error {
-		if val(in.Hibernate) && !val(in.Force) && i.Effective() == model.WantRunning {
+		if ptr.Val(in.Hibernate) && !ptr.Val(in.Force) && i.Effective() == model.WantRunning {
 			return lifecycle.Hibernate(c.Tx, i)
 		}
-		return lifecycle.Stop(c.Tx, i, val(in.Force))
+		return lifecycle.Stop(c.Tx, i, ptr.Val(in.Force))
 	})
 	return &gen.StopInstancesResult{StoppingInstances: changes}, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceStatus(r *wire.Registry[*action.Call]) {
@@ -40,8 +41,8 @@ var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceFi
 	"event.code":                ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Code) }),
 	"event.description":         ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Description) }),
 	"event.instance-event-id":   ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.InstanceEventId) }),
-	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(val(e.NotAfter)) }),
-	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(val(e.NotBefore)) }),
+	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(ptr.Val(e.NotAfter)) }),
+	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(ptr.Val(e.NotBefore)) }),
 	"event.not-before-deadline": noValue[*instanceRow],
 	"operator.principal":        noValue[*instanceRow],
 }}
@@ -89,7 +90,7 @@ func instanceCheck(i *instanceRow) check {
 
 func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceStatusRequest) (*gen.DescribeInstanceStatusResult, error) {
 	l := *statusListing
-	all := val(in.IncludeAllInstances)
+	all := ptr.Val(in.IncludeAllInstances)
 	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
 			for i := range statusListing.rows(c) {

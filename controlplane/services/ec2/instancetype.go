@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerInstanceTypes(r *wire.Registry[*action.Call]) {
@@ -181,7 +182,7 @@ func (a *API) describeInstanceTypes(c *action.Call, in *gen.DescribeInstanceType
 	var unknown []string
 	for _, name := range in.InstanceTypes {
 		if a.deps.Types.Get(name) == nil {
-			unknown = append(unknown, clip(name))
+			unknown = append(unknown, apierr.Clip(name))
 		}
 	}
 	if unknown != nil {
@@ -261,7 +262,7 @@ var offeringFilters = wire.FilterTable[offering]{Fields: map[string]func(offerin
 
 // describeOfferings says where the types are on offer: everywhere.
 func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOfferingsRequest) (*gen.DescribeInstanceTypeOfferingsResult, error) {
-	kind := orDefault(in.LocationType, "region")
+	kind := ptr.Or(in.LocationType, "region")
 	var locations []string
 	for _, r := range a.deps.Regions {
 		if r.Name != c.Region {

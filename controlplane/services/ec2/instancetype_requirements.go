@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerRequirements(r *wire.Registry[*action.Call]) {
@@ -38,7 +39,7 @@ func inBounds[T int64 | float64](v T, least, most *T) bool {
 // allows reports whether a requirement (included, excluded or required; without one the usual word
 // counts) allows a type that has a property, or lacks it.
 func allows(word *string, usual string, has bool) bool {
-	switch orDefault(word, usual) {
+	switch ptr.Or(word, usual) {
 	case "required":
 		return has
 	case "excluded":
@@ -84,7 +85,7 @@ func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 		return false
 	case t.Store.Disks > 0 && len(q.LocalStorageTypes) > 0 && !slices.Contains(q.LocalStorageTypes, "ssd"):
 		return false
-	case val(q.RequireHibernateSupport) && !t.hibernates(), q.AcceleratorCount != nil && val(q.AcceleratorCount.Min) > 0:
+	case ptr.Val(q.RequireHibernateSupport) && !t.hibernates(), q.AcceleratorCount != nil && ptr.Val(q.AcceleratorCount.Min) > 0:
 		return false
 	}
 	return len(q.AcceleratorTypes)+len(q.AcceleratorNames)+len(q.AcceleratorManufacturers) == 0

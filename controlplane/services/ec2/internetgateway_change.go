@@ -42,7 +42,7 @@ func (a *API) createInternetGateway(c *action.Call, in *gen.CreateInternetGatewa
 	if err := a.within(c, quotaGateways, count(ownedRows(store.InternetGateways)(c), nil), 1); err != nil {
 		return nil, err
 	}
-	g := &model.InternetGateway{ID: ids.New(ids.InternetGateway), Owned: owner(c), Tags: tags["internet-gateway"].Clone()}
+	g := &model.InternetGateway{ID: ids.New(ids.InternetGateway), Owned: c.Owner(), Tags: tags["internet-gateway"].Clone()}
 	return &gen.CreateInternetGatewayResult{InternetGateway: toGateway(g)}, store.InternetGateways.Put(c.Tx, g)
 }
 
@@ -131,7 +131,7 @@ func (a *API) createEgressOnlyGateway(c *action.Call, in *gen.CreateEgressOnlyIn
 	if err := a.within(c, quotaEgressGateways, count(ownedRows(store.EgressOnlyGateways)(c), nil), 1); err != nil {
 		return nil, err
 	}
-	g := &model.EgressOnlyGateway{ID: ids.New(ids.EgressOnly), Owned: owner(c), VPC: v.ID, Tags: tags["egress-only-internet-gateway"].Clone()}
+	g := &model.EgressOnlyGateway{ID: ids.New(ids.EgressOnly), Owned: c.Owner(), VPC: v.ID, Tags: tags["egress-only-internet-gateway"].Clone()}
 	c.Made = g.ID
 	return &gen.CreateEgressOnlyInternetGatewayResult{EgressOnlyInternetGateway: toEgressOnlyGateway(g), ClientToken: in.ClientToken}, store.EgressOnlyGateways.Put(c.Tx, g)
 }

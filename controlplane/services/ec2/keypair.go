@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerKeyPairs(r *wire.Registry[*action.Call]) {
@@ -41,13 +42,13 @@ func checkKeyName(name *string) error {
 	case name == nil || *name == "":
 		return apierr.New("MissingParameter", "The request must contain the parameter KeyName")
 	case len(*name) > 255 || strings.TrimSpace(*name) != *name || strings.ContainsFunc(*name, func(r rune) bool { return r < ' ' || r > '~' }):
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter KeyName is invalid. Character sets beyond ASCII are not supported; a name has up to 255 characters and no spaces at its ends.", clip(*name))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter KeyName is invalid. Character sets beyond ASCII are not supported; a name has up to 255 characters and no spaces at its ends.", apierr.Clip(*name))
 	}
 	return nil
 }
 
 func (a *API) prepareKeyPair(_ context.Context, in *gen.CreateKeyPairRequest) (any, error) {
-	return newKey(val(in.KeyType), val(in.KeyFormat), val(in.KeyName))
+	return newKey(ptr.Val(in.KeyType), ptr.Val(in.KeyFormat), ptr.Val(in.KeyName))
 }
 
 func (a *API) createKeyPair(c *action.Call, in *gen.CreateKeyPairRequest) (*gen.KeyPair, error) {
@@ -55,7 +56,7 @@ func (a *API) createKeyPair(c *action.Call, in *gen.CreateKeyPairRequest) (*gen.
 	if !ok {
 		return nil, errors.New("CreateKeyPair was not prepared")
 	}
-	k, err := putKeyPair(c, *in.KeyName, in.TagSpecifications, model.KeyPair{Type: orDefault(in.KeyType, keyRSA), Fingerprint: m.fingerprint, PublicKey: m.public})
+	k, err := putKeyPair(c, *in.KeyName, in.TagSpecifications, model.KeyPair{Type: ptr.Or(in.KeyType, keyRSA), Fingerprint: m.fingerprint, PublicKey: m.public})
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +84,7 @@ func putKeyPair(c *action.Call, name string, specs []*gen.TagSpecification, k mo
 	if err != nil {
 		return nil, err
 	}
-	k.ID, k.Owned, k.Name, k.Created, k.Tags = ids.New(ids.KeyPair), owner(c), name, c.Now(), tags["key-pair"]
+	k.ID, k.Owned, k.Name, k.Created, k.Tags = ids.New(ids.KeyPair), c.Owner(), name, c.Now(), tags["key-pair"]
 	err = store.KeyPairs.Put(c.Tx, &k)
 	if errors.Is(err, store.ErrExists) {
 		return nil, apierr.New("InvalidKeyPair.Duplicate", "The keypair '%s' already exists.", name)
@@ -128,7 +129,7 @@ func (a *API) describeKeyPairs(c *action.Call, in *gen.DescribeKeyPairsRequest) 
 	for _, id := range in.KeyPairIds {
 		k := keyPairByID(c, id)
 		if k == nil {
-			return nil, keyPairKind.missing(clip(id))
+			return nil, keyPairKind.missing(apierr.Clip(id))
 		}
 		rows = append(rows, k)
 	}
@@ -152,7 +153,7 @@ func (a *API) describeKeyPairs(c *action.Call, in *gen.DescribeKeyPairsRequest) 
 }
 
 func noKeyPair(name string) error {
-	return apierr.New("InvalidKeyPair.NotFound", "The key pair '%s' does not exist", clip(name))
+	return apierr.New("InvalidKeyPair.NotFound", "The key pair '%s' does not exist", apierr.Clip(name))
 }
 
 // deleteKeyPair succeeds for a key pair that is not there, as EC2's does.

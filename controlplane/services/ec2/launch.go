@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
@@ -35,7 +36,7 @@ func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if len(in.NetworkInterfaces) > 0 {
 		subnet = in.NetworkInterfaces[0].SubnetId
 	}
-	if s, ok := ownedByID(store.Subnets)(c, val(subnet)); ok {
+	if s, ok := ownedByID(store.Subnets)(c, ptr.Val(subnet)); ok {
 		return s.Zone
 	}
 	return ""
@@ -91,7 +92,7 @@ func (a *API) runInstances(c *action.Call, in *gen.RunInstancesRequest) (*gen.Re
 		return nil, err
 	}
 	// Known before anything is placed: everybody else waits while a launch is worked out.
-	if least := int(val(l.in.MinCount)); least*l.size() > store.MaxUpdate {
+	if least := int(ptr.Val(l.in.MinCount)); least*l.size() > store.MaxUpdate {
 		return nil, store.ErrTooLarge
 	}
 	place, err := a.placeLaunch(c, l)
@@ -107,7 +108,7 @@ func (a *API) launchAt(c *action.Call, l *launch, place scheduler.Placement) (*g
 		return nil, err
 	}
 	l.ids = ascending(len(place.Assignments))
-	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: owner(c), Created: c.Now()}
+	res := &model.Reservation{ID: ids.New(ids.Reservation), Owned: c.Owner(), Created: c.Now()}
 	if err := store.Reservations.Put(c.Tx, res); err != nil {
 		return nil, err
 	}
@@ -178,7 +179,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 		return nil, err
 	}
 	l := &launch{in: in}
-	if l.image, err = a.launchImage(c, val(in.ImageId)); err != nil {
+	if l.image, err = a.launchImage(c, ptr.Val(in.ImageId)); err != nil {
 		return nil, err
 	}
 	if l.instanceType = a.deps.Types.usual(l.image.Arch); in.InstanceType != nil || l.instanceType == nil {
@@ -238,13 +239,13 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.
 func (a *API) instanceType(name *string) (*InstanceType, error) {
-	if val(name) == "" {
+	if ptr.Val(name) == "" {
 		return nil, missing("InstanceType")
 	}
 	if t := a.deps.Types.Get(*name); t != nil {
 		return t, nil
 	}
-	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.", clip(*name))
+	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.", apierr.Clip(*name))
 }
 
 // credits returns the credit option of an instance, empty if its type is not burstable.
@@ -326,13 +327,13 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int, assignment scheduler.Assignment) error {
 	now, id := c.Now(), l.ids[index]
 	i := &model.Instance{
-		ID: id, Owned: owner(c), ReservationID: reservation, LaunchIndex: index,
+		ID: id, Owned: c.Owner(), ReservationID: reservation, LaunchIndex: index,
 		ImageID: l.image.ID, Type: l.instanceType.Name, Arch: l.instanceType.Arch, RootDevice: l.image.RootDevice, RootVolume: ids.Beside(ids.Volume, id),
 		UserData: l.userData, Metadata: l.metadata, CreditSpec: l.credits,
-		ShutdownAction: orDefault(l.in.InstanceInitiatedShutdownBehavior, "stop"),
-		NoAPIStop:      val(l.in.DisableApiStop), NoAPITerminate: val(l.in.DisableApiTermination),
-		EBSOptimized: val(l.in.EbsOptimized), Monitoring: l.in.Monitoring != nil && val(l.in.Monitoring.Enabled),
-		ClientToken: val(l.in.ClientToken), LaunchTime: now, Created: now, Tags: l.tags["instance"].Clone(),
+		ShutdownAction: ptr.Or(l.in.InstanceInitiatedShutdownBehavior, "stop"),
+		NoAPIStop:      ptr.Val(l.in.DisableApiStop), NoAPITerminate: ptr.Val(l.in.DisableApiTermination),
+		EBSOptimized: ptr.Val(l.in.EbsOptimized), Monitoring: l.in.Monitoring != nil && ptr.Val(l.in.Monitoring.Enabled),
+		ClientToken: ptr.Val(l.in.ClientToken), LaunchTime: now, Created: now, Tags: l.tags["instance"].Clone(),
 		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
@@ -342,7 +343,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey
 	}
 	if m := l.in.MaintenanceOptions; m != nil {
-		i.AutoRecovery = val(m.AutoRecovery)
+		i.AutoRecovery = ptr.Val(m.AutoRecovery)
 	}
 	for n := range l.nics {
 		eni, err := l.nics[n].attach(c, i, l.tags["network-interface"])

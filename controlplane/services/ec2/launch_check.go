@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxUserData is EC2's bound, before base64.
@@ -20,7 +21,7 @@ const maxLaunch = 1000
 // checkRunInstances checks a request's values against what any of them may be. It looks
 // at nothing else: it runs before a dry run is answered.
 func checkRunInstances(in *gen.RunInstancesRequest) error {
-	if err := checkCounts(val(in.MinCount), val(in.MaxCount)); err != nil {
+	if err := checkCounts(ptr.Val(in.MinCount), ptr.Val(in.MaxCount)); err != nil {
 		return err
 	}
 	if in.ImageId == nil && in.LaunchTemplate == nil {
@@ -72,7 +73,7 @@ func checkCounts(least, most int64) error {
 
 // userData decodes user data.
 func userData(encoded *string) ([]byte, error) {
-	if val(encoded) == "" {
+	if ptr.Val(encoded) == "" {
 		return nil, nil
 	}
 	plain := strings.Join(strings.Fields(*encoded), "") // some clients fold their lines
@@ -106,7 +107,7 @@ func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
 	if hops != nil && (*hops < 1 || *hops > 64) {
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter httpPutResponseHopLimit is invalid. Expecting 1 to 64.", *hops)
 	}
-	if val(ipv6) == "enabled" {
+	if ptr.Val(ipv6) == "enabled" {
 		return apierr.New("UnsupportedOperation", "The metadata service has no IPv6 endpoint.")
 	}
 	return nil
@@ -114,11 +115,11 @@ func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
 
 // withMetadata returns o with what a request sets of it.
 func withMetadata(o model.MetadataOptions, tokens, endpoint, tags, ipv6 *string, hops *int64) model.MetadataOptions {
-	o.HTTPTokens = orDefault(tokens, o.HTTPTokens)
-	o.HTTPEndpoint = orDefault(endpoint, o.HTTPEndpoint)
-	o.InstanceTags = orDefault(tags, o.InstanceTags)
-	o.HTTPIPv6 = orDefault(ipv6, o.HTTPIPv6)
-	o.HopLimit = int(orDefault(hops, int64(o.HopLimit)))
+	o.HTTPTokens = ptr.Or(tokens, o.HTTPTokens)
+	o.HTTPEndpoint = ptr.Or(endpoint, o.HTTPEndpoint)
+	o.InstanceTags = ptr.Or(tags, o.InstanceTags)
+	o.HTTPIPv6 = ptr.Or(ipv6, o.HTTPIPv6)
+	o.HopLimit = int(ptr.Or(hops, int64(o.HopLimit)))
 	return o
 }
 
@@ -127,7 +128,7 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 	if err := checkAddress(in.PrivateIpAddress); err != nil {
 		return err
 	}
-	if val(in.MaxCount) > 1 && in.PrivateIpAddress != nil {
+	if ptr.Val(in.MaxCount) > 1 && in.PrivateIpAddress != nil {
 		return apierr.New("InvalidParameterCombination", "A private IP address cannot be specified when launching multiple instances")
 	}
 	if len(in.NetworkInterfaces) == 0 {
@@ -146,7 +147,7 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 	}
 	seen := map[int64]bool{}
 	for _, n := range in.NetworkInterfaces {
-		if err := checkInterfaceSpec(n, len(in.NetworkInterfaces), val(in.MaxCount)); err != nil {
+		if err := checkInterfaceSpec(n, len(in.NetworkInterfaces), ptr.Val(in.MaxCount)); err != nil {
 			return err
 		}
 		if seen[*n.DeviceIndex] {
@@ -168,7 +169,7 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter deviceIndex is invalid.", *n.DeviceIndex)
 	case n.AssociatePublicIpAddress != nil && *n.DeviceIndex != 0:
 		return apierr.New("InvalidParameterCombination", "The associatePublicIPAddress parameter can only be specified for the network interface with DeviceIndex 0.")
-	case val(n.AssociatePublicIpAddress) && count > 1:
+	case ptr.Val(n.AssociatePublicIpAddress) && count > 1:
 		return apierr.New("InvalidParameterCombination", "The associatePublicIPAddress parameter cannot be specified when launching with multiple network interfaces.")
 	case most > 1 && (n.PrivateIpAddress != nil || len(n.PrivateIpAddresses) > 0 || n.NetworkInterfaceId != nil):
 		return apierr.New("InvalidParameterCombination", "A network interface or a private IP address cannot be specified when launching multiple instances")
@@ -187,7 +188,7 @@ func checkAddress(s *string) error {
 		return nil
 	}
 	if a, err := netip.ParseAddr(*s); err != nil || !a.Is4() {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter privateIpAddress is invalid. It is not a valid IPv4 address", clip(*s))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter privateIpAddress is invalid. It is not a valid IPv4 address", apierr.Clip(*s))
 	}
 	return nil
 }
@@ -200,18 +201,18 @@ func refuse(in *gen.RunInstancesRequest) error {
 	}
 	switch {
 	case in.KernelId != nil && *in.KernelId != "":
-		return apierr.New("InvalidAKIID.NotFound", "The kernel id '[%s]' does not exist", clip(*in.KernelId))
+		return apierr.New("InvalidAKIID.NotFound", "The kernel id '[%s]' does not exist", apierr.Clip(*in.KernelId))
 	case in.RamdiskId != nil && *in.RamdiskId != "":
-		return apierr.New("InvalidARIID.NotFound", "The ramdisk id '[%s]' does not exist", clip(*in.RamdiskId))
-	case val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || val(in.EnablePrimaryIpv6):
+		return apierr.New("InvalidARIID.NotFound", "The ramdisk id '[%s]' does not exist", apierr.Clip(*in.RamdiskId))
+	case ptr.Val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || ptr.Val(in.EnablePrimaryIpv6):
 		return noIPv6()
 	case len(in.ElasticGpuSpecification) > 0 || len(in.ElasticInferenceAccelerators) > 0:
 		return unsupported("elastic accelerators")
-	case val(in.AdditionalInfo) != "":
+	case ptr.Val(in.AdditionalInfo) != "":
 		return unsupported("additionalInfo")
 	case len(in.LicenseSpecifications) > 0:
 		return unsupported("license configurations")
-	case in.EnclaveOptions != nil && val(in.EnclaveOptions.Enabled):
+	case in.EnclaveOptions != nil && ptr.Val(in.EnclaveOptions.Enabled):
 		return unsupported("enclaves")
 	}
 	return refuseOptions(in, unsupported)
@@ -228,17 +229,17 @@ func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) 
 	}
 	for _, n := range in.NetworkInterfaces {
 		switch {
-		case val(n.Ipv6AddressCount) > 0 || len(n.Ipv6Addresses) > 0 || val(n.Ipv6PrefixCount) > 0 || len(n.Ipv6Prefixes) > 0 || val(n.PrimaryIpv6):
+		case ptr.Val(n.Ipv6AddressCount) > 0 || len(n.Ipv6Addresses) > 0 || ptr.Val(n.Ipv6PrefixCount) > 0 || len(n.Ipv6Prefixes) > 0 || ptr.Val(n.PrimaryIpv6):
 			return noIPv6()
-		case val(n.Ipv4PrefixCount) > 0 || len(n.Ipv4Prefixes) > 0:
+		case ptr.Val(n.Ipv4PrefixCount) > 0 || len(n.Ipv4Prefixes) > 0:
 			return unsupported("address prefixes on network interfaces")
-		case val(n.AssociateCarrierIpAddress):
+		case ptr.Val(n.AssociateCarrierIpAddress):
 			return unsupported("carrier addresses")
 		case n.InterfaceType != nil && *n.InterfaceType != "interface":
-			return unsupported("network interfaces of type " + clip(*n.InterfaceType))
-		case val(n.NetworkCardIndex) != 0:
+			return unsupported("network interfaces of type " + apierr.Clip(*n.InterfaceType))
+		case ptr.Val(n.NetworkCardIndex) != 0:
 			return unsupported("network cards other than 0")
-		case n.EnaSrdSpecification != nil && val(n.EnaSrdSpecification.EnaSrdEnabled):
+		case n.EnaSrdSpecification != nil && ptr.Val(n.EnaSrdSpecification.EnaSrdEnabled):
 			return unsupported("ENA Express")
 		case n.ConnectionTrackingSpecification != nil:
 			return unsupported("connection tracking settings")

@@ -23,13 +23,13 @@ func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	}
 	value, err := a.deps.Parameter(c, name)
 	if refusal := apierr.From(err); err != nil && refusal.Status < 500 {
-		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s", clip(name), refusal.Message)
+		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s", apierr.Clip(name), refusal.Message)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if !ids.Valid(ids.Image, value) {
-		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': its value is not the id of an image.", clip(name))
+		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': its value is not the id of an image.", apierr.Clip(name))
 	}
 	return getImage(c, value)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // resolveNetwork fills in a launch's interfaces and the zones that it may go to.
@@ -53,7 +54,7 @@ func (n nic) addresses() int {
 }
 
 func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (nic, error) {
-	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: val(s.Description)}
+	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: ptr.Val(s.Description)}
 	if s.NetworkInterfaceId != nil {
 		eni, err := getInterface(c, *s.NetworkInterfaceId)
 		if err != nil {
@@ -65,11 +66,11 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 		if eni.Instance != "" {
 			return n, apierr.New("InvalidNetworkInterface.InUse", "Interface: [%s] in use.", eni.ID)
 		}
-		n.existing, n.delete = eni, val(s.DeleteOnTermination)
+		n.existing, n.delete = eni, ptr.Val(s.DeleteOnTermination)
 		n.subnet, err = getSubnet(c, eni.Subnet)
 		return n, err
 	}
-	n.delete = orDefault(s.DeleteOnTermination, true)
+	n.delete = ptr.Or(s.DeleteOnTermination, true)
 	var err error
 	if n.wanted, err = parseWanted(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
 		return n, err
@@ -85,11 +86,11 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 // chooseZones fills in the zones in which a launch's interfaces can be.
 func (a *API) chooseZones(c *action.Call, l *launch) error {
 	wanted := ""
-	if p := l.in.Placement; p != nil && val(p.AvailabilityZone) != "" {
+	if p := l.in.Placement; p != nil && ptr.Val(p.AvailabilityZone) != "" {
 		wanted = *p.AvailabilityZone
 		region := a.region(c.Region)
 		if region == nil || !slices.ContainsFunc(region.Zones, func(z Zone) bool { return z.Name == wanted }) {
-			return apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", clip(wanted))
+			return apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(wanted))
 		}
 	}
 	zone, vpc := "", ""
@@ -188,7 +189,7 @@ func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model
 	}
 	return createInterface(c.Tx, i.Owned, interfaceSpec{
 		Subnet: n.subnet, PrivateIP: n.wanted.primary, Secondary: n.wanted.secondary, SecondaryCount: n.wanted.more, Groups: n.groups, Description: n.text,
-		AutoPublicIP:    n.index == 0 && orDefault(n.public, n.subnet.MapPublicIP),
+		AutoPublicIP:    n.index == 0 && ptr.Or(n.public, n.subnet.MapPublicIP),
 		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.delete, Tags: tags,
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // volumeSpec is what a volume of the instances of a launch is to be.
@@ -97,7 +98,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 		case omit, at < 0 && m.VirtualName != nil:
 			continue // a guest has the instance store of its type whatever is mapped, as on EC2's Nitro types
 		case m.Ebs == nil:
-			return nil, apierr.New("InvalidBlockDeviceMapping", "The mapping of '%s' has no volume.", clip(*m.DeviceName))
+			return nil, apierr.New("InvalidBlockDeviceMapping", "The mapping of '%s' has no volume.", apierr.Clip(*m.DeviceName))
 		}
 		s := volumeSpec{device: *m.DeviceName, shape: model.VolumeShape{Type: oldVolumeType}}
 		if at >= 0 {
@@ -123,7 +124,7 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	invalid := func(format string, args ...any) error {
 		return apierr.New("InvalidBlockDeviceMapping", format, args...)
 	}
-	if id := val(e.SnapshotId); id != "" && id != s.from.snapshot {
+	if id := ptr.Val(e.SnapshotId); id != "" && id != s.from.snapshot {
 		from, err := snapshotContent(c, id)
 		switch {
 		case err != nil:
@@ -133,8 +134,8 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 		}
 		s.from, s.shape.SizeGiB = from, from.sizeGiB
 	}
-	size := orDefault(e.VolumeSize, int64(max(s.shape.SizeGiB, s.from.sizeGiB)))
-	kind, rates := orDefault(e.VolumeType, s.shape.Type), shapeRequest{e.Iops, e.Throughput}
+	size := ptr.Or(e.VolumeSize, int64(max(s.shape.SizeGiB, s.from.sizeGiB)))
+	kind, rates := ptr.Or(e.VolumeType, s.shape.Type), shapeRequest{e.Iops, e.Throughput}
 	switch {
 	case size == 0:
 		return invalid("The mapping of '%s' has neither a size nor a snapshot.", s.device)
@@ -149,7 +150,7 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 			rates.throughput = orElse(rates.throughput, s.shape.ThroughputMiB)
 		}
 	}
-	s.delete = orDefault(e.DeleteOnTermination, s.delete)
+	s.delete = ptr.Or(e.DeleteOnTermination, s.delete)
 	if e.Encrypted != nil {
 		s.encryption = encryptionOf(e.Encrypted, e.KmsKeyId)
 	}
@@ -168,16 +169,16 @@ func orElse(p *int64, n int) *int64 {
 func checkMappings(all []*gen.BlockDeviceMapping) error {
 	seen := map[string]bool{}
 	for _, m := range all {
-		if m == nil || val(m.DeviceName) == "" {
+		if m == nil || ptr.Val(m.DeviceName) == "" {
 			return missing("BlockDeviceMapping.DeviceName")
 		}
 		if at := attachmentPoint(*m.DeviceName); seen[at] {
-			return apierr.New("InvalidBlockDeviceMapping", "The device '%s' is used in more than one block-device mapping", clip(*m.DeviceName))
+			return apierr.New("InvalidBlockDeviceMapping", "The device '%s' is used in more than one block-device mapping", apierr.Clip(*m.DeviceName))
 		} else {
 			seen[at] = true
 		}
-		if name := val(m.VirtualName); name != "" && !strings.HasPrefix(name, "ephemeral") {
-			return apierr.New("InvalidBlockDeviceMapping", "Invalid virtual name '%s'. Expecting ephemeral0 and so on.", clip(name))
+		if name := ptr.Val(m.VirtualName); name != "" && !strings.HasPrefix(name, "ephemeral") {
+			return apierr.New("InvalidBlockDeviceMapping", "Invalid virtual name '%s'. Expecting ephemeral0 and so on.", apierr.Clip(name))
 		}
 		if err := checkMappedVolume(*m.DeviceName, m.Ebs); err != nil {
 			return err
@@ -191,7 +192,7 @@ func checkMappedVolume(device string, e *gen.EbsBlockDevice) error {
 		return nil
 	}
 	if !deviceNames.MatchString(device) {
-		return apierr.New("InvalidBlockDeviceMapping", "Invalid device name %s", clip(device))
+		return apierr.New("InvalidBlockDeviceMapping", "Invalid device name %s", apierr.Clip(device))
 	}
 	if err := oneOf("volumeType", e.VolumeType, "standard", "io1", "io2", "gp2", "sc1", "st1", "gp3"); err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The versions that a template always has, by other names than their numbers.
@@ -53,7 +54,7 @@ var templateListing = launchTemplates.listing("DescribeLaunchTemplates",
 	wire.PageLimits{Min: 1, Max: 200})
 
 func noTemplateNamed(name string) error {
-	return apierr.New("InvalidLaunchTemplateName.NotFoundException", "The specified launch template, with template name %s, does not exist.", clip(name))
+	return apierr.New("InvalidLaunchTemplateName.NotFoundException", "The specified launch template, with template name %s, does not exist.", apierr.Clip(name))
 }
 
 // templateNamed returns the caller's template of a name, or nil.
@@ -80,14 +81,14 @@ func findTemplate(c *action.Call, id, name *string) (*model.LaunchTemplate, erro
 // findVersion returns a version by its number, $Latest or $Default, which is what none says.
 func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.LaunchTemplateVersion, error) {
 	number := t.Default
-	switch name := val(said); name {
+	switch name := ptr.Val(said); name {
 	case "", defaultVersion:
 	case latestVersion:
 		number = t.Latest
 	default:
 		var err error
 		if number, err = strconv.ParseInt(name, 10, 64); err != nil || number < 1 {
-			return nil, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number, %s or %s.", clip(name), latestVersion, defaultVersion)
+			return nil, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number, %s or %s.", apierr.Clip(name), latestVersion, defaultVersion)
 		}
 	}
 	if v := store.LaunchTemplateVersions.Get(c, store.TemplateVersion(t.ID, number)); v != nil {
@@ -100,7 +101,7 @@ func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.
 var templateName = regexp.MustCompile(`^[a-zA-Z0-9().\-/_]{3,128}$`)
 
 func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {
-	if !templateName.MatchString(val(in.LaunchTemplateName)) {
+	if !templateName.MatchString(ptr.Val(in.LaunchTemplateName)) {
 		return apierr.New("InvalidLaunchTemplateName.MalformedException", "A launch template name must be between 3 and 128 characters, and may contain letters, numbers, and the following characters: - ( ) . / _.")
 	}
 	if _, err := parseTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
@@ -121,11 +122,11 @@ func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateR
 		return nil, err
 	}
 	t := &model.LaunchTemplate{
-		ID: ids.New(ids.LaunchTemplate), Owned: owner(c), Name: *in.LaunchTemplateName, Default: 1,
+		ID: ids.New(ids.LaunchTemplate), Owned: c.Owner(), Name: *in.LaunchTemplateName, Default: 1,
 		Created: c.Now(), By: c.Actor, Tags: tags["launch-template"].Clone(),
 	}
 	c.Made = t.ID
-	if _, err := putVersion(c, t, val(in.VersionDescription), in.LaunchTemplateData); err != nil {
+	if _, err := putVersion(c, t, ptr.Val(in.VersionDescription), in.LaunchTemplateData); err != nil {
 		return nil, err
 	}
 	return &gen.CreateLaunchTemplateResult{LaunchTemplate: toLaunchTemplate(t)}, nil
@@ -174,11 +175,11 @@ func (a *API) createLaunchTemplateVersion(c *action.Call, in *gen.CreateLaunchTe
 		data = old
 	}
 	next := *t
-	v, err := putVersion(c, &next, val(in.VersionDescription), data)
+	v, err := putVersion(c, &next, ptr.Val(in.VersionDescription), data)
 	if err != nil {
 		return nil, err
 	}
-	out, err := a.toVersion(c, &next, v, val(in.ResolveAlias))
+	out, err := a.toVersion(c, &next, v, ptr.Val(in.ResolveAlias))
 	return &gen.CreateLaunchTemplateVersionResult{LaunchTemplateVersion: out}, err
 }
 

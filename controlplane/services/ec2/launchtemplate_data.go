@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // A version's parameters are kept as JSON by the names of the API's members. The API has one
@@ -74,7 +75,7 @@ func overlay[T any](under, over *T) {
 // checkTemplate holds against their rules what is wrong in every launch. All else may be mended
 // by the launch, and is looked at there.
 func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) error {
-	if len(val(description)) > 255 {
+	if len(ptr.Val(description)) > 255 {
 		return apierr.New("InvalidParameterValue", "The version description is longer than 255 characters.")
 	}
 	if data == nil {
@@ -130,7 +131,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 		out.SecurityGroupIds, out.SecurityGroups = nil, nil
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
-		return val(s.ResourceType) == spotRequests.name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || val(s.ResourceType) == "elastic-gpu" // there will be none
+		return ptr.Val(s.ResourceType) == spotRequests.name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	out.LaunchTemplate = nil
@@ -165,7 +166,7 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 	}
 	shown := a.toInstance(i)
 	out := &gen.ResponseLaunchTemplateData{
-		ImageId: &i.ImageID, InstanceType: &i.Type, KeyName: str(i.KeyName), EbsOptimized: &i.EBSOptimized,
+		ImageId: &i.ImageID, InstanceType: &i.Type, KeyName: ptr.NonZero(i.KeyName), EbsOptimized: &i.EBSOptimized,
 		Monitoring: &gen.LaunchTemplatesMonitoring{Enabled: &i.Monitoring}, DisableApiTermination: &i.NoAPITerminate, DisableApiStop: &i.NoAPIStop,
 		InstanceInitiatedShutdownBehavior: &i.ShutdownAction,
 		MetadataOptions: &gen.LaunchTemplateInstanceMetadataOptions{
@@ -185,8 +186,8 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 	for v := range i.volumes() {
 		iops, throughput := v.Rates()
 		out.BlockDeviceMappings = append(out.BlockDeviceMappings, &gen.LaunchTemplateBlockDeviceMapping{DeviceName: &v.Device, Ebs: &gen.LaunchTemplateEbsBlockDevice{
-			Encrypted: new(v.KMSKey != ""), KmsKeyId: str(v.KMSKey), DeleteOnTermination: &v.DeleteOnTermination, VolumeSize: new(int64(v.SizeGiB)), VolumeType: &v.Type,
-			SnapshotId: str(v.SnapshotID), Iops: rate(iops), Throughput: rate(throughput),
+			Encrypted: new(v.KMSKey != ""), KmsKeyId: ptr.NonZero(v.KMSKey), DeleteOnTermination: &v.DeleteOnTermination, VolumeSize: new(int64(v.SizeGiB)), VolumeType: &v.Type,
+			SnapshotId: ptr.NonZero(v.SnapshotID), Iops: rate(iops), Throughput: rate(throughput),
 		}})
 	}
 	for _, n := range shown.NetworkInterfaces {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxVersionsNamed is how many versions one request may name.
@@ -32,7 +33,7 @@ func newVersionRow(t *model.LaunchTemplate, v *model.LaunchTemplateVersion) (ver
 
 var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versionRow) []string{
 	"create-time":   func(r versionRow) []string { return timeStr(r.Created) },
-	"ebs-optimized": func(r versionRow) []string { return boolStr(val(r.data.EbsOptimized)) },
+	"ebs-optimized": func(r versionRow) []string { return boolStr(ptr.Val(r.data.EbsOptimized)) },
 	"http-endpoint": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpEndpoint }),
 	"http-protocol-ipv4": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string {
 		return m.HttpEndpoint // the IPv4 endpoint is on where any is
@@ -40,14 +41,14 @@ var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versio
 	"http-tokens": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpTokens }),
 	"iam-instance-profile": func(r versionRow) []string {
 		if p := r.data.IamInstanceProfile; p != nil {
-			return slices.Concat(stringValue(val(p.Arn)), stringValue(val(p.Name)))
+			return slices.Concat(stringValue(ptr.Val(p.Arn)), stringValue(ptr.Val(p.Name)))
 		}
 		return nil
 	},
-	"image-id":                  func(r versionRow) []string { return stringValue(val(r.data.ImageId)) },
-	"instance-type":             func(r versionRow) []string { return stringValue(val(r.data.InstanceType)) },
+	"image-id":                  func(r versionRow) []string { return stringValue(ptr.Val(r.data.ImageId)) },
+	"instance-type":             func(r versionRow) []string { return stringValue(ptr.Val(r.data.InstanceType)) },
 	"is-default-version":        func(r versionRow) []string { return boolStr(r.Number == r.template.Default) },
-	"kernel-id":                 func(r versionRow) []string { return stringValue(val(r.data.KernelId)) },
+	"kernel-id":                 func(r versionRow) []string { return stringValue(ptr.Val(r.data.KernelId)) },
 	"license-configuration-arn": noValue[versionRow],
 	"network-card-index": func(r versionRow) (out []string) {
 		for _, n := range r.data.NetworkInterfaces {
@@ -57,7 +58,7 @@ var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versio
 		}
 		return out
 	},
-	"ram-disk-id": func(r versionRow) []string { return stringValue(val(r.data.RamDiskId)) },
+	"ram-disk-id": func(r versionRow) []string { return stringValue(ptr.Val(r.data.RamDiskId)) },
 }}
 
 func ofMetadata(get func(*gen.LaunchTemplateInstanceMetadataOptions) *string) func(versionRow) []string {
@@ -65,7 +66,7 @@ func ofMetadata(get func(*gen.LaunchTemplateInstanceMetadataOptions) *string) fu
 		if r.data.MetadataOptions == nil {
 			return nil
 		}
-		return stringValue(val(get(r.data.MetadataOptions)))
+		return stringValue(ptr.Val(get(r.data.MetadataOptions)))
 	}
 }
 
@@ -93,7 +94,7 @@ func (a *API) describeLaunchTemplateVersions(c *action.Call, in *gen.DescribeLau
 	}
 	out := &gen.DescribeLaunchTemplateVersionsResult{LaunchTemplateVersions: make([]*gen.LaunchTemplateVersion, 0, len(rows)), NextToken: next}
 	for _, r := range rows {
-		v, err := a.toVersion(c, r.template, r.LaunchTemplateVersion, val(in.ResolveAlias))
+		v, err := a.toVersion(c, r.template, r.LaunchTemplateVersion, ptr.Val(in.ResolveAlias))
 		if err != nil {
 			return nil, err
 		}
@@ -141,12 +142,12 @@ func selectVersions(c *action.Call, in *gen.DescribeLaunchTemplateVersionsReques
 }
 
 func boundary(said *string, def int64) (int64, error) {
-	if val(said) == "" {
+	if ptr.Val(said) == "" {
 		return def, nil
 	}
 	n, err := strconv.ParseInt(*said, 10, 64)
 	if err != nil {
-		return 0, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number.", clip(*said))
+		return 0, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number.", apierr.Clip(*said))
 	}
 	return n, nil
 }
@@ -187,7 +188,7 @@ func (a *API) toVersion(c *action.Call, t *model.LaunchTemplate, v *model.Launch
 	if err != nil {
 		return nil, err
 	}
-	if resolve && val(row.data.ImageId) != "" {
+	if resolve && ptr.Val(row.data.ImageId) != "" {
 		image, err := a.launchImage(c, *row.data.ImageId)
 		if err != nil {
 			return nil, err
@@ -195,7 +196,7 @@ func (a *API) toVersion(c *action.Call, t *model.LaunchTemplate, v *model.Launch
 		row.data.ImageId = &image.ID
 	}
 	return &gen.LaunchTemplateVersion{
-		LaunchTemplateId: &t.ID, LaunchTemplateName: &t.Name, VersionNumber: &v.Number, VersionDescription: str(v.Description),
+		LaunchTemplateId: &t.ID, LaunchTemplateName: &t.Name, VersionNumber: &v.Number, VersionDescription: ptr.NonZero(v.Description),
 		CreateTime: &v.Created, CreatedBy: &v.By, DefaultVersion: new(v.Number == t.Default), LaunchTemplateData: row.data,
 	}, nil
 }
@@ -216,7 +217,7 @@ func (a *API) deleteLaunchTemplateVersions(c *action.Call, in *gen.DeleteLaunchT
 	for _, said := range in.Versions {
 		number, err := strconv.ParseInt(said, 10, 64)
 		if err != nil {
-			return nil, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number.", clip(said))
+			return nil, apierr.New("InvalidLaunchTemplateVersion.Malformed", "Invalid launch template version '%s': expecting a number.", apierr.Clip(said))
 		}
 		id := store.TemplateVersion(t.ID, number)
 		code, message := "", ""

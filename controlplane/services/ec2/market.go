@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Market is the control loop of Spot requests and fleets. Its keys are their ids, and the names of regions that have requests.
@@ -95,11 +96,11 @@ func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (a
 }
 
 func noteRefusal(tx *store.Tx, key string, e *apierr.Error) error {
-	if f := val(fleetTable(key).Get(tx, key)); f.ID != "" && f.Failure.Code != e.Code {
+	if f := ptr.Val(fleetTable(key).Get(tx, key)); f.ID != "" && f.Failure.Code != e.Code {
 		f.Failure = model.Reason{Code: e.Code, Message: e.Message}
 		return fleetTable(key).Put(tx, &f)
 	}
-	if r := val(store.SpotRequests.Get(tx, key)); r.State == model.SpotOpen {
+	if r := ptr.Val(store.SpotRequests.Get(tx, key)); r.State == model.SpotOpen {
 		code := map[string]string{"SpotMaxPriceTooLow": "price-too-low", "InsufficientInstanceCapacity": "capacity-not-available"}[e.Code]
 		return setSpotStatus(tx, &r, r.State, cmp.Or(code, "constraint-not-fulfillable"), e.Message)
 	}
@@ -134,7 +135,7 @@ func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Durat
 	status := func(state, code string) error { // one that has ended stays so
 		return setSpotStatus(c.Tx, r, map[bool]string{true: r.State, false: state}[ended], code, "")
 	}
-	why, left := cmp.Or(val(i).Spot.Why, "by-user"), func(t time.Time) time.Duration { return max(0, t.Sub(c.Now())) }
+	why, left := cmp.Or(ptr.Val(i).Spot.Why, "by-user"), func(t time.Time) time.Duration { return max(0, t.Sub(c.Now())) }
 	switch {
 	case !ended && !r.Until.IsZero() && left(r.Until) == 0:
 		return 0, cancelSpot(c.Tx, r, "schedule-expired")
@@ -145,7 +146,7 @@ func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Durat
 	case i == nil || i.Effective() == model.WantTerminated:
 		switch {
 		case r.Persistent && !ended: // not at once: its image may be broken
-			if wait := left(val(i).Created.Add(time.Minute)); wait > 0 {
+			if wait := left(ptr.Val(i).Created.Add(time.Minute)); wait > 0 {
 				return wait, status(r.State, "instance-terminated-"+why)
 			}
 			r.Instance = ""

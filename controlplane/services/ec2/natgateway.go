@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerNATGateways(r *wire.Registry[*action.Call]) {
@@ -21,16 +22,16 @@ func (a *API) registerNATGateways(r *wire.Registry[*action.Call]) {
 }
 
 func checkCreateNatGateway(in *gen.CreateNatGatewayRequest) error {
-	private := val(in.ConnectivityType) == "private"
+	private := ptr.Val(in.ConnectivityType) == "private"
 	switch {
-	case len(in.SecondaryAllocationIds) > 0 || len(in.SecondaryPrivateIpAddresses) > 0 || val(in.SecondaryPrivateIpAddressCount) > 0:
+	case len(in.SecondaryAllocationIds) > 0 || len(in.SecondaryPrivateIpAddresses) > 0 || ptr.Val(in.SecondaryPrivateIpAddressCount) > 0:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: secondary addresses of NAT gateways.")
 	case private && in.AllocationId != nil:
 		return apierr.New("InvalidParameterCombination", "A private NAT gateway takes no allocationId")
 	case !private && in.AllocationId == nil:
 		return missing("AllocationId")
 	}
-	if err := natSubnetKind.check(val(in.SubnetId)); err != nil {
+	if err := natSubnetKind.check(ptr.Val(in.SubnetId)); err != nil {
 		return err
 	}
 	if in.AllocationId != nil {
@@ -58,7 +59,7 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 		return nil, err
 	}
 	n := &model.NATGateway{
-		ID: ids.New(ids.NATGateway), Owned: owner(c), VPC: s.VPC, Subnet: s.ID, Private: in.AllocationId == nil,
+		ID: ids.New(ids.NATGateway), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, Private: in.AllocationId == nil,
 		State: model.NATPending, Created: c.Now(), Tags: tags["natgateway"].Clone(),
 	}
 	var e *model.ElasticIP
@@ -174,7 +175,7 @@ func toNatGateway(row natRow) *gen.NatGateway {
 	n := row.row
 	out := &gen.NatGateway{
 		NatGatewayId: &n.ID, VpcId: &n.VPC, SubnetId: &n.Subnet, State: &n.State, CreateTime: &n.Created,
-		ConnectivityType: new("public"), FailureCode: str(n.Failure.Code), FailureMessage: str(n.Failure.Message), Tags: toTags(n.Tags),
+		ConnectivityType: new("public"), FailureCode: ptr.NonZero(n.Failure.Code), FailureMessage: ptr.NonZero(n.Failure.Message), Tags: toTags(n.Tags),
 		NatGatewayAddresses: []*gen.NatGatewayAddress{},
 	}
 	if n.Private {
@@ -183,7 +184,7 @@ func toNatGateway(row natRow) *gen.NatGateway {
 	if !n.Deleted.IsZero() {
 		out.DeleteTime = &n.Deleted
 	}
-	x := &gen.NatGatewayAddress{AllocationId: str(n.Allocation), NetworkInterfaceId: str(n.Interface), IsPrimary: new(true), Status: new("succeeded")}
+	x := &gen.NatGatewayAddress{AllocationId: ptr.NonZero(n.Allocation), NetworkInterfaceId: ptr.NonZero(n.Interface), IsPrimary: new(true), Status: new("succeeded")}
 	for _, f := range []struct {
 		ip netip.Addr
 		at **string
@@ -193,7 +194,7 @@ func toNatGateway(row natRow) *gen.NatGateway {
 		}
 	}
 	if e := store.ElasticIPs.Get(row.r, n.Allocation); natLives(n) && e != nil {
-		x.AssociationId = str(e.Association)
+		x.AssociationId = ptr.NonZero(e.Association)
 	}
 	if n.State == model.NATFailed {
 		*x.Status = "failed"

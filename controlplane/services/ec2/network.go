@@ -106,7 +106,7 @@ func defaultSubnet(c *action.Call, zone string) (*model.Subnet, error) {
 		if zone == "" {
 			return nil, apierr.New("MissingInput", "No subnets found for the default VPC '%s'. Please specify a subnet.", vpc.ID)
 		}
-		return nil, apierr.New("MissingInput", "No default subnet for availability zone: '%s'.", clip(zone))
+		return nil, apierr.New("MissingInput", "No default subnet for availability zone: '%s'.", apierr.Clip(zone))
 	}
 	return slices.MinFunc(found, func(x, y *model.Subnet) int { return cmp.Compare(x.Zone, y.Zone) }), nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerACLChanges(r *wire.Registry[*action.Call]) {
@@ -34,12 +35,12 @@ func (a *API) registerACLChanges(r *wire.Registry[*action.Call]) {
 		return err
 	})
 	wire.Handle(r, spec("DeleteNetworkAclEntry"), a.deleteNetworkACLEntry)
-	wire.Check(r, "DeleteNetworkAclEntry", func(in *gen.DeleteNetworkAclEntryRequest) error { return checkRuleNumber(val(in.RuleNumber)) })
+	wire.Check(r, "DeleteNetworkAclEntry", func(in *gen.DeleteNetworkAclEntryRequest) error { return checkRuleNumber(ptr.Val(in.RuleNumber)) })
 	wire.Handle(r, spec("ReplaceNetworkAclAssociation"), a.replaceNetworkACLAssociation)
 }
 
 func getACL(c *action.Call, id *string) (*model.NetworkACL, error) {
-	return require(c, networkACLKind, store.NetworkACLs, val(id))
+	return require(c, networkACLKind, store.NetworkACLs, ptr.Val(id))
 }
 
 // createNetworkACL makes an ACL that denies all.
@@ -48,14 +49,14 @@ func (a *API) createNetworkACL(c *action.Call, in *gen.CreateNetworkAclRequest) 
 	if err != nil {
 		return nil, err
 	}
-	vpc, err := getVPC(c, val(in.VpcId))
+	vpc, err := getVPC(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
 	if err := a.within(c, quotaACLs, count(store.NetworkACLs.By(c, "vpc", vpc.ID), nil), 1); err != nil {
 		return nil, err
 	}
-	n := &model.NetworkACL{ID: ids.New(ids.NetworkACL), Owned: owner(c), VPC: vpc.ID, Subnets: map[string]string{}, Tags: tags["network-acl"].Clone()}
+	n := &model.NetworkACL{ID: ids.New(ids.NetworkACL), Owned: c.Owner(), VPC: vpc.ID, Subnets: map[string]string{}, Tags: tags["network-acl"].Clone()}
 	c.Made = n.ID
 	return &gen.CreateNetworkAclResult{NetworkAcl: toNetworkACL(n), ClientToken: in.ClientToken}, store.NetworkACLs.Put(c.Tx, n)
 }
@@ -82,18 +83,18 @@ func checkRuleNumber(n int64) error {
 
 // parseACLEntry checks all values of an entry.
 func parseACLEntry(in *gen.ReplaceNetworkAclEntryRequest) (e model.ACLEntry, err error) {
-	if err = checkRuleNumber(val(in.RuleNumber)); err != nil {
+	if err = checkRuleNumber(ptr.Val(in.RuleNumber)); err != nil {
 		return e, err
 	}
-	e = model.ACLEntry{Number: int(*in.RuleNumber), Egress: val(in.Egress), Allow: val(in.RuleAction) == "allow"}
-	if e.Protocol, err = parseACLProtocol(val(in.Protocol)); err != nil {
+	e = model.ACLEntry{Number: int(*in.RuleNumber), Egress: ptr.Val(in.Egress), Allow: ptr.Val(in.RuleAction) == "allow"}
+	if e.Protocol, err = parseACLProtocol(ptr.Val(in.Protocol)); err != nil {
 		return e, err
 	}
 	switch {
 	case in.CidrBlock != nil && in.Ipv6CidrBlock != nil:
 		return e, apierr.New("InvalidParameterCombination", "The parameter cidrBlock cannot be used with the parameter ipv6CidrBlock")
 	case in.Ipv6CidrBlock != nil:
-		return e, refuseIPv6("The range " + clip(*in.Ipv6CidrBlock))
+		return e, refuseIPv6("The range " + apierr.Clip(*in.Ipv6CidrBlock))
 	case in.CidrBlock == nil:
 		return e, missing("cidrBlock")
 	}
@@ -125,7 +126,7 @@ func parseACLProtocol(s string) (string, error) {
 	}
 	n, err := strconv.ParseUint(s, 10, 8)
 	if err != nil || n == 0 { // iptables takes 0 for all protocols
-		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", clip(s))
+		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", apierr.Clip(s))
 	}
 	return strconv.FormatUint(n, 10), nil
 }
@@ -217,7 +218,7 @@ func (a *API) replaceNetworkACLEntry(c *action.Call, in *gen.ReplaceNetworkAclEn
 }
 
 func (a *API) deleteNetworkACLEntry(c *action.Call, in *gen.DeleteNetworkAclEntryRequest) (*gen.DeleteNetworkAclEntryResult, error) {
-	if err := checkRuleNumber(val(in.RuleNumber)); err != nil {
+	if err := checkRuleNumber(ptr.Val(in.RuleNumber)); err != nil {
 		return nil, err
 	}
 	n, err := getACL(c, in.NetworkAclId)
@@ -226,7 +227,7 @@ func (a *API) deleteNetworkACLEntry(c *action.Call, in *gen.DeleteNetworkAclEntr
 	}
 	next := *n
 	next.Entries = ownEntries(n)
-	k := entryAt(next.Entries, int(*in.RuleNumber), val(in.Egress))
+	k := entryAt(next.Entries, int(*in.RuleNumber), ptr.Val(in.Egress))
 	if k < 0 {
 		return nil, noACLEntry(n, int(*in.RuleNumber), *in.Egress)
 	}
@@ -236,7 +237,7 @@ func (a *API) deleteNetworkACLEntry(c *action.Call, in *gen.DeleteNetworkAclEntr
 
 // replaceNetworkACLAssociation gives a subnet another ACL. The association gets a new id.
 func (a *API) replaceNetworkACLAssociation(c *action.Call, in *gen.ReplaceNetworkAclAssociationRequest) (*gen.ReplaceNetworkAclAssociationResult, error) {
-	from, subnet, err := aclAssociation(c, val(in.AssociationId))
+	from, subnet, err := aclAssociation(c, ptr.Val(in.AssociationId))
 	if err != nil {
 		return nil, err
 	}
@@ -271,7 +272,7 @@ func moveSubnet(tx *store.Tx, from, to, subnet, association string) error {
 // aclAssociation finds the ACL and the subnet of an association of the caller's.
 func aclAssociation(c *action.Call, id string) (*model.NetworkACL, string, error) {
 	if !ids.Valid(ids.NetworkACLAssoc, id) {
-		return nil, "", apierr.New("InvalidNetworkAclAssociationId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", clip(id), ids.NetworkACLAssoc)
+		return nil, "", apierr.New("InvalidNetworkAclAssociationId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(id), ids.NetworkACLAssoc)
 	}
 	for n := range ownedRows(store.NetworkACLs)(c) {
 		for subnet, association := range n.Subnets {

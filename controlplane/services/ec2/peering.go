@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerPeerings(r *wire.Registry[*action.Call]) {
@@ -72,7 +73,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 		return nil, err
 	}
 	if in.PeerRegion != nil && *in.PeerRegion != c.Region {
-		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: VPC peering connections to another region (%s).", clip(*in.PeerRegion))
+		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: VPC peering connections to another region (%s).", apierr.Clip(*in.PeerRegion))
 	}
 	from, err := getVPC(c, *in.VpcId)
 	if err != nil {
@@ -81,7 +82,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	if err := vpcKind.check(*in.PeerVpcId); err != nil {
 		return nil, err
 	}
-	to := model.PeeringSide{Owned: model.Owned{Account: orDefault(in.PeerOwnerId, c.Account), Region: c.Region}, VPC: *in.PeerVpcId}
+	to := model.PeeringSide{Owned: model.Owned{Account: ptr.Or(in.PeerOwnerId, c.Account), Region: c.Region}, VPC: *in.PeerVpcId}
 	peer := store.VPCs.Get(c, to.VPC)
 	if peer != nil && peer.Owned != to.Owned {
 		peer = nil
@@ -101,7 +102,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 		return nil, err
 	}
 	p := &model.Peering{
-		ID: ids.New(ids.Peering), Owned: owner(c), Requester: model.PeeringSide{Owned: owner(c), VPC: from.ID}, Accepter: to,
+		ID: ids.New(ids.Peering), Owned: c.Owner(), Requester: model.PeeringSide{Owned: c.Owner(), VPC: from.ID}, Accepter: to,
 		State: model.PeeringPending, Message: "Pending Acceptance by " + to.Account,
 		Created: c.Now(), Changed: c.Now(), Expires: c.Now().Add(lifecycle.PeeringWaits), Tags: tags["vpc-peering-connection"].Clone(),
 	}
@@ -208,12 +209,12 @@ func (a *API) modifyPeeringOptions(c *action.Call, in *gen.ModifyVpcPeeringConne
 			continue
 		case !x.side.OwnedBy(c.Account, c.Region):
 			return nil, apierr.New("OperationNotPermitted", "User %s cannot change the options of the other side of %s.", c.Account, p.ID)
-		case val(x.asked.AllowEgressFromLocalClassicLinkToRemoteVpc) || val(x.asked.AllowEgressFromLocalVpcToRemoteClassicLink):
+		case ptr.Val(x.asked.AllowEgressFromLocalClassicLinkToRemoteVpc) || ptr.Val(x.asked.AllowEgressFromLocalVpcToRemoteClassicLink):
 			return nil, apierr.New("InvalidParameterValue", "There is no ClassicLink.")
 		case p.State != model.PeeringActive:
 			return nil, apierr.New("OperationNotPermitted", "The options of %s can be changed once it is active; it is %s.", p.ID, p.State)
 		}
-		x.side.RemoteDNS = orDefault(x.asked.AllowDnsResolutionFromRemoteVpc, x.side.RemoteDNS)
+		x.side.RemoteDNS = ptr.Or(x.asked.AllowDnsResolutionFromRemoteVpc, x.side.RemoteDNS)
 		*x.shown = &gen.PeeringConnectionOptions{AllowDnsResolutionFromRemoteVpc: new(x.side.RemoteDNS)}
 	}
 	if out.RequesterPeeringConnectionOptions == nil && out.AccepterPeeringConnectionOptions == nil {
@@ -245,11 +246,11 @@ var peeringListing = &listing[peeringRow]{
 	filters: wire.FilterTable[peeringRow]{
 		Tags: func(p peeringRow) map[string]string { return p.row.Tags },
 		Fields: map[string]func(peeringRow) []string{
-			"accepter-vpc-info.cidr-block":  func(p peeringRow) []string { return stringValue(val(toPeering(p).AccepterVpcInfo.CidrBlock)) },
+			"accepter-vpc-info.cidr-block":  func(p peeringRow) []string { return stringValue(ptr.Val(toPeering(p).AccepterVpcInfo.CidrBlock)) },
 			"accepter-vpc-info.owner-id":    func(p peeringRow) []string { return stringValue(p.row.Accepter.Account) },
 			"accepter-vpc-info.vpc-id":      func(p peeringRow) []string { return stringValue(p.row.Accepter.VPC) },
-			"expiration-time":               func(p peeringRow) []string { return timeStr(val(toPeering(p).ExpirationTime)) },
-			"requester-vpc-info.cidr-block": func(p peeringRow) []string { return stringValue(val(toPeering(p).RequesterVpcInfo.CidrBlock)) },
+			"expiration-time":               func(p peeringRow) []string { return timeStr(ptr.Val(toPeering(p).ExpirationTime)) },
+			"requester-vpc-info.cidr-block": func(p peeringRow) []string { return stringValue(ptr.Val(toPeering(p).RequesterVpcInfo.CidrBlock)) },
 			"requester-vpc-info.owner-id":   func(p peeringRow) []string { return stringValue(p.row.Requester.Account) },
 			"requester-vpc-info.vpc-id":     func(p peeringRow) []string { return stringValue(p.row.Requester.VPC) },
 			"status-code":                   func(p peeringRow) []string { return stringValue(p.row.State) },

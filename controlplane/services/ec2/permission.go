@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // permission is what makes two rules of a group and direction the same.
@@ -86,10 +87,10 @@ func parseProtocol(s string) (string, error) {
 	}
 	n, err := strconv.ParseUint(s, 10, 8)
 	if err != nil {
-		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", clip(s))
+		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Unknown protocol.", apierr.Clip(s))
 	}
 	if n == 0 { // iptables takes 0 for all protocols
-		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Protocol 0 cannot be told apart; use -1 for all protocols.", clip(s))
+		return "", apierr.New("InvalidParameterValue", "Invalid value '%s' for IP protocol. Protocol 0 cannot be told apart; use -1 for all protocols.", apierr.Clip(s))
 	}
 	return strconv.FormatUint(n, 10), nil
 }
@@ -142,10 +143,10 @@ func parsePorts(protocol string, from, to *int64) (int, int, error) {
 func parseCIDR(s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
 	if err != nil {
-		return netip.Prefix{}, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", clip(s))
+		return netip.Prefix{}, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", apierr.Clip(s))
 	}
 	if !p.Addr().Is4() {
-		return netip.Prefix{}, refuseIPv6("The range " + clip(s))
+		return netip.Prefix{}, refuseIPv6("The range " + apierr.Clip(s))
 	}
 	return p.Masked(), nil
 }
@@ -164,7 +165,7 @@ func validGroupText(s string) bool {
 }
 
 func checkRuleDescription(s *string) error {
-	if !validGroupText(val(s)) {
+	if !validGroupText(ptr.Val(s)) {
 		return apierr.New("InvalidParameterValue", "Invalid rule description. Valid descriptions are strings less than 256 characters from the following set:  a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*")
 	}
 	return nil
@@ -175,7 +176,7 @@ func checkRuleDescription(s *string) error {
 func parsePermissions(perms []*gen.IpPermission) ([]statedRule, error) {
 	var out []statedRule
 	for _, p := range perms {
-		if p == nil || val(p.IpProtocol) == "" {
+		if p == nil || ptr.Val(p.IpProtocol) == "" {
 			return nil, apierr.New("InvalidParameterValue", "Invalid value 'null' for protocol. VPC security group rules must specify protocols explicitly.")
 		}
 		protocol, err := parseProtocol(*p.IpProtocol)
@@ -201,12 +202,12 @@ func parsePermissions(perms []*gen.IpPermission) ([]statedRule, error) {
 func parseSources(p *gen.IpPermission) ([]statedRule, error) {
 	var out []statedRule
 	add := func(r statedRule, description *string) error {
-		r.description = val(description)
+		r.description = ptr.Val(description)
 		out = append(out, r)
 		return checkRuleDescription(description)
 	}
 	for _, r := range p.IpRanges {
-		cidr, err := parseCIDR(val(r.CidrIp))
+		cidr, err := parseCIDR(ptr.Val(r.CidrIp))
 		if err != nil {
 			return nil, err
 		}
@@ -215,16 +216,16 @@ func parseSources(p *gen.IpPermission) ([]statedRule, error) {
 		}
 	}
 	for _, r := range p.Ipv6Ranges {
-		cidr, err := netip.ParsePrefix(val(r.CidrIpv6))
+		cidr, err := netip.ParsePrefix(ptr.Val(r.CidrIpv6))
 		if err != nil || !cidr.Addr().Is6() {
-			return nil, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", clip(val(r.CidrIpv6)))
+			return nil, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", apierr.Clip(ptr.Val(r.CidrIpv6)))
 		}
 		if err := add(statedRule{permission: permission{cidr: cidr.Masked()}, foreign: true}, r.Description); err != nil {
 			return nil, err
 		}
 	}
 	for _, l := range p.PrefixListIds {
-		if err := prefixListKind.check(val(l.PrefixListId)); err != nil {
+		if err := prefixListKind.check(ptr.Val(l.PrefixListId)); err != nil {
 			return nil, err
 		}
 		if err := add(statedRule{permission: permission{list: *l.PrefixListId}}, l.Description); err != nil {
@@ -232,7 +233,7 @@ func parseSources(p *gen.IpPermission) ([]statedRule, error) {
 		}
 	}
 	for _, g := range p.UserIdGroupPairs {
-		if val(g.GroupId) == "" && val(g.GroupName) == "" {
+		if ptr.Val(g.GroupId) == "" && ptr.Val(g.GroupName) == "" {
 			return nil, apierr.New("MissingParameter", "Missing source specification: include source security group or CIDR information")
 		}
 		if err := add(statedRule{pair: g}, g.Description); err != nil {
@@ -280,17 +281,17 @@ func resolveSources(c *action.Call, group *model.SecurityGroup, rules []statedRu
 }
 
 func sourceGroup(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGroupPair) (*model.SecurityGroup, error) {
-	if id := val(pair.GroupId); id != "" {
+	if id := ptr.Val(pair.GroupId); id != "" {
 		source, err := sourceByID(c, group, pair)
 		if err != nil {
 			return nil, err
 		}
-		if name := val(pair.GroupName); name != "" && name != source.Name {
+		if name := ptr.Val(pair.GroupName); name != "" && name != source.Name {
 			return nil, groupNameNotFound(name, group.VPC)
 		}
 		return source, nil
 	}
-	if user := val(pair.UserId); user != "" && user != c.Account {
+	if user := ptr.Val(pair.UserId); user != "" && user != c.Account {
 		return nil, otherNetwork() // of another account, only the id says which VPC's it is
 	}
 	source := store.SecurityGroups.First(c, "name", store.Key(group.VPC, *pair.GroupName))
@@ -321,7 +322,7 @@ func otherNetwork() error {
 // of one to which there is an active peering. Groups of another account are named with
 // that account's id.
 func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGroupPair) (*model.SecurityGroup, error) {
-	user := val(pair.UserId)
+	user := ptr.Val(pair.UserId)
 	if user == "" || user == c.Account {
 		source, err := getGroup(c, *pair.GroupId)
 		if err != nil || source.VPC == group.VPC {
@@ -340,7 +341,7 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 	case p == nil || p.State != model.PeeringActive:
 		return nil, otherNetwork()
 	case pair.VpcPeeringConnectionId != nil && *pair.VpcPeeringConnectionId != p.ID:
-		return nil, apierr.New("InvalidVpcPeeringConnectionID.NotFound", "The vpcPeeringConnection ID '%s' does not exist", clip(*pair.VpcPeeringConnectionId))
+		return nil, apierr.New("InvalidVpcPeeringConnectionID.NotFound", "The vpcPeeringConnection ID '%s' does not exist", apierr.Clip(*pair.VpcPeeringConnectionId))
 	case pair.VpcId != nil && *pair.VpcId != source.VPC:
 		return nil, otherNetwork()
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerPlacement(r *wire.Registry[*action.Call]) {
@@ -37,21 +38,21 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 		if in.HostResourceGroupArn != nil || in.SpreadDomain != nil {
 			return p, apierr.New("Unsupported", "The requested configuration is currently not supported: host resource groups and spread domains.")
 		}
-		p.Tenancy = val(in.Tenancy)
+		p.Tenancy = ptr.Val(in.Tenancy)
 		if in.Affinity != nil && *in.Affinity != "" {
 			if *in.Affinity != "default" && *in.Affinity != "host" {
-				return p, apierr.New("InvalidAffinity", "The affinity '%s' is not valid. Expecting default or host.", clip(*in.Affinity))
+				return p, apierr.New("InvalidAffinity", "The affinity '%s' is not valid. Expecting default or host.", apierr.Clip(*in.Affinity))
 			}
 			p.Affinity = *in.Affinity
 		}
 		if in.GroupName != nil && *in.GroupName != "" || in.GroupId != nil && *in.GroupId != "" {
-			g, err := findGroup(c, val(in.GroupName), val(in.GroupId))
+			g, err := findGroup(c, ptr.Val(in.GroupName), ptr.Val(in.GroupId))
 			if err != nil {
 				return p, err
 			}
 			p.GroupID = g.ID
 		}
-		p.HostID, p.Partition = val(in.HostId), int(val(in.PartitionNumber))
+		p.HostID, p.Partition = ptr.Val(in.HostId), int(ptr.Val(in.PartitionNumber))
 	}
 	if p.Tenancy == "" && p.HostID == "" && len(l.nics) > 0 && l.nics[0].subnet != nil {
 		if v := store.VPCs.Get(c, l.nics[0].subnet.VPC); v != nil && v.Tenancy == tenancyDedicated {
@@ -160,8 +161,8 @@ func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlac
 			p.HostID, p.Affinity = "", ""
 		}
 	}
-	p.Affinity = orDefault(in.Affinity, p.Affinity)
-	p.HostID = orDefault(in.HostId, p.HostID)
+	p.Affinity = ptr.Or(in.Affinity, p.Affinity)
+	p.HostID = ptr.Or(in.HostId, p.HostID)
 	if p.Affinity == "host" && p.HostID == "" {
 		return nil, apierr.New("InvalidParameterCombination", "The affinity 'host' needs a host ID.")
 	}
@@ -175,8 +176,8 @@ func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlac
 func regroup(c *action.Call, p *model.Placement, in *gen.ModifyInstancePlacementRequest) error {
 	if in.GroupName != nil || in.GroupId != nil {
 		p.GroupID, p.Partition, p.Chosen = "", 0, false
-		if val(in.GroupName) != "" || val(in.GroupId) != "" {
-			g, err := findGroup(c, val(in.GroupName), val(in.GroupId))
+		if ptr.Val(in.GroupName) != "" || ptr.Val(in.GroupId) != "" {
+			g, err := findGroup(c, ptr.Val(in.GroupName), ptr.Val(in.GroupId))
 			if err != nil {
 				return err
 			}
@@ -212,7 +213,7 @@ func toPlacement(i *instanceRow) *gen.Placement {
 	}
 	out.Tenancy = new(tenancy(p))
 	if p.Tenancy == tenancyHost {
-		out.Affinity, out.HostId = new(affinity(p)), str(onDedicatedHost(i))
+		out.Affinity, out.HostId = new(affinity(p)), ptr.NonZero(onDedicatedHost(i))
 	}
 	if g := store.PlacementGroups.Get(i.r, p.GroupID); g != nil {
 		out.GroupName, out.GroupId = &g.Name, &g.ID

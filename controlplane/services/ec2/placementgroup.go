@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The strategies of placement groups, and the levels of those that spread.
@@ -40,14 +41,14 @@ func (a *API) registerPlacementGroups(r *wire.Registry[*action.Call]) {
 }
 
 func checkCreateGroup(in *gen.CreatePlacementGroupRequest) error {
-	if val(in.GroupName) == "" {
+	if ptr.Val(in.GroupName) == "" {
 		return missing("GroupName")
 	}
 	if err := checkKeyName(in.GroupName); err != nil {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter groupName is invalid: up to 255 ASCII characters are allowed, without spaces at the ends.", clip(*in.GroupName))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter groupName is invalid: up to 255 ASCII characters are allowed, without spaces at the ends.", apierr.Clip(*in.GroupName))
 	}
-	strategy := orDefault(in.Strategy, groupCluster)
-	switch n := orDefault(in.PartitionCount, defaultPartitions); {
+	strategy := ptr.Or(in.Strategy, groupCluster)
+	switch n := ptr.Or(in.PartitionCount, defaultPartitions); {
 	case in.PartitionCount != nil && strategy != groupPartition:
 		return apierr.New("InvalidParameterCombination", "The parameter partitionCount cannot be used with the strategy '%s'.", strategy)
 	case n < 1 || n > maxPartitions:
@@ -64,14 +65,14 @@ func (a *API) createPlacementGroup(c *action.Call, in *gen.CreatePlacementGroupR
 		return nil, err
 	}
 	g := &model.PlacementGroup{
-		ID: ids.New(ids.PlacementGroup), Owned: owner(c), Name: *in.GroupName, Strategy: orDefault(in.Strategy, groupCluster),
+		ID: ids.New(ids.PlacementGroup), Owned: c.Owner(), Name: *in.GroupName, Strategy: ptr.Or(in.Strategy, groupCluster),
 		Created: c.Now(), Tags: tags["placement-group"].Clone(),
 	}
 	switch g.Strategy {
 	case groupPartition:
-		g.Partitions = int(orDefault(in.PartitionCount, defaultPartitions))
+		g.Partitions = int(ptr.Or(in.PartitionCount, defaultPartitions))
 	case groupSpread:
-		g.SpreadLevel = orDefault(in.SpreadLevel, levelRack)
+		g.SpreadLevel = ptr.Or(in.SpreadLevel, levelRack)
 	}
 	err = store.PlacementGroups.Put(c.Tx, g)
 	if errors.Is(err, store.ErrExists) {
@@ -81,7 +82,7 @@ func (a *API) createPlacementGroup(c *action.Call, in *gen.CreatePlacementGroupR
 }
 
 func noGroup(name string) error {
-	return apierr.New("InvalidPlacementGroup.Unknown", "The Placement Group '%s' is unknown.", clip(name))
+	return apierr.New("InvalidPlacementGroup.Unknown", "The Placement Group '%s' is unknown.", apierr.Clip(name))
 }
 
 // findGroup returns the caller's placement group of a name or an id.
@@ -92,7 +93,7 @@ func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 		case g == nil:
 			return nil, noGroup(name)
 		case id != "" && g.ID != id:
-			return nil, apierr.New("InvalidParameterCombination", "The placement group '%s' does not have the ID '%s'.", clip(name), clip(id))
+			return nil, apierr.New("InvalidParameterCombination", "The placement group '%s' does not have the ID '%s'.", apierr.Clip(name), apierr.Clip(id))
 		}
 		return g, nil
 	}
@@ -173,7 +174,7 @@ func groupARN(g *model.PlacementGroup) string {
 func toPlacementGroup(g *model.PlacementGroup) *gen.PlacementGroup {
 	out := &gen.PlacementGroup{
 		GroupId: &g.ID, GroupName: &g.Name, State: new("available"), Strategy: &g.Strategy, GroupArn: new(groupARN(g)),
-		SpreadLevel: str(g.SpreadLevel), Tags: tagsOrEmpty(g.Tags),
+		SpreadLevel: ptr.NonZero(g.SpreadLevel), Tags: tagsOrEmpty(g.Tags),
 	}
 	if g.Partitions > 0 {
 		out.PartitionCount = new(int64(g.Partitions))

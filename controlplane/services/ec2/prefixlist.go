@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // keptVersions is how many earlier versions of a prefix list are kept: its row has them all.
@@ -41,13 +42,13 @@ func (a *API) registerPrefixLists(r *wire.Registry[*action.Call]) {
 }
 
 func getPrefixList(c *action.Call, id *string) (*model.PrefixList, error) {
-	return require(c, prefixListKind, store.PrefixLists, val(id))
+	return require(c, prefixListKind, store.PrefixLists, ptr.Val(id))
 }
 
 func checkPrefixListName(name string) error {
 	switch {
 	case name == "" || len(name) > 255:
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter prefixListName is invalid. A name has 1 to 255 characters.", clip(name))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter prefixListName is invalid. A name has 1 to 255 characters.", apierr.Clip(name))
 	case strings.HasPrefix(name, "com.amazonaws"):
 		return apierr.New("InvalidParameterValue", "Prefix list name cannot start with com.amazonaws")
 	}
@@ -55,16 +56,16 @@ func checkPrefixListName(name string) error {
 }
 
 func checkCreatePrefixList(in *gen.CreateManagedPrefixListRequest) error {
-	if err := checkPrefixListName(val(in.PrefixListName)); err != nil {
+	if err := checkPrefixListName(ptr.Val(in.PrefixListName)); err != nil {
 		return err
 	}
-	switch family := val(in.AddressFamily); {
+	switch family := ptr.Val(in.AddressFamily); {
 	case family == "IPv6":
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: prefix lists of IPv6.")
 	case family != "IPv4":
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter addressFamily is invalid. Expecting one of: IPv4, IPv6.", clip(family))
-	case val(in.MaxEntries) < 1:
-		return apierr.New("InvalidParameterValue", "Value (%d) for parameter maxEntries is invalid. Expecting a value greater than 0.", val(in.MaxEntries))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter addressFamily is invalid. Expecting one of: IPv4, IPv6.", apierr.Clip(family))
+	case ptr.Val(in.MaxEntries) < 1:
+		return apierr.New("InvalidParameterValue", "Value (%d) for parameter maxEntries is invalid. Expecting a value greater than 0.", ptr.Val(in.MaxEntries))
 	}
 	if _, err := parsePrefixEntries(in.Entries); err != nil {
 		return err
@@ -83,17 +84,17 @@ func parsePrefixEntries(in []*gen.AddPrefixListEntry) ([]model.PrefixEntry, erro
 		if e == nil {
 			return nil, missing("Entry.Cidr")
 		}
-		cidr, err := parsePrefixBlock(val(e.Cidr))
+		cidr, err := parsePrefixBlock(ptr.Val(e.Cidr))
 		if err != nil {
 			return nil, err
 		}
-		if len(val(e.Description)) > 255 {
+		if len(ptr.Val(e.Description)) > 255 {
 			return nil, apierr.New("InvalidParameterValue", "The description of %s is longer than 255 characters.", cidr)
 		}
 		if blockAt(out, cidr) >= 0 {
 			return nil, apierr.New("InvalidParameterValue", "Request cannot contain duplicate Cidr %s", cidr)
 		}
-		out = append(out, model.PrefixEntry{CIDR: cidr, Description: val(e.Description)})
+		out = append(out, model.PrefixEntry{CIDR: cidr, Description: ptr.Val(e.Description)})
 	}
 	return out, nil
 }
@@ -102,9 +103,9 @@ func parsePrefixBlock(s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
 	switch {
 	case err != nil:
-		return p, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", clip(s))
+		return p, apierr.New("InvalidParameterValue", "CIDR block %s is malformed", apierr.Clip(s))
 	case !p.Addr().Is4():
-		return p, refuseIPv6("The range " + clip(s))
+		return p, refuseIPv6("The range " + apierr.Clip(s))
 	case p != p.Masked():
 		return p, apierr.New("InvalidParameterValue", "The CIDR %s is not in canonical form; %s is the range that it is in", p, p.Masked())
 	}
@@ -131,7 +132,7 @@ func (a *API) createManagedPrefixList(c *action.Call, in *gen.CreateManagedPrefi
 		return nil, err
 	}
 	l := &model.PrefixList{
-		ID: ids.New(ids.PrefixList), Owned: owner(c), Name: *in.PrefixListName, MaxEntries: int(min(*in.MaxEntries, 1<<20)),
+		ID: ids.New(ids.PrefixList), Owned: c.Owner(), Name: *in.PrefixListName, MaxEntries: int(min(*in.MaxEntries, 1<<20)),
 		Version: 1, Entries: entries, Created: c.Now(), Tags: tags["prefix-list"].Clone(),
 	}
 	if err := a.checkSize(c, l); err != nil {
@@ -177,7 +178,7 @@ func checkModifyPrefixList(in *gen.ModifyManagedPrefixListRequest) error {
 		if e == nil {
 			return missing("RemoveEntry.Cidr")
 		}
-		cidr, err := parsePrefixBlock(val(e.Cidr))
+		cidr, err := parsePrefixBlock(ptr.Val(e.Cidr))
 		if err != nil {
 			return err
 		}
@@ -207,8 +208,8 @@ func (a *API) modifyManagedPrefixList(c *action.Call, in *gen.ModifyManagedPrefi
 	if len(in.AddEntries)+len(in.RemoveEntries) > 0 {
 		next = newVersion(l, entries)
 	}
-	next.Name, next.State = orDefault(in.PrefixListName, l.Name), listModified
-	next.MaxEntries = int(min(orDefault(in.MaxEntries, int64(l.MaxEntries)), 1<<20))
+	next.Name, next.State = ptr.Or(in.PrefixListName, l.Name), listModified
+	next.MaxEntries = int(min(ptr.Or(in.MaxEntries, int64(l.MaxEntries)), 1<<20))
 	if err := a.checkSize(c, &next); err != nil {
 		return nil, err
 	}
@@ -232,7 +233,7 @@ func checkVersion(l *model.PrefixList, said *int64) error {
 func changedEntries(l *model.PrefixList, in *gen.ModifyManagedPrefixListRequest) ([]model.PrefixEntry, error) {
 	out := slices.Clone(l.Entries)
 	for _, e := range in.RemoveEntries {
-		cidr, err := parsePrefixBlock(val(e.Cidr))
+		cidr, err := parsePrefixBlock(ptr.Val(e.Cidr))
 		if err != nil {
 			return nil, err
 		}
@@ -287,9 +288,9 @@ func (a *API) restoreManagedPrefixListVersion(c *action.Call, in *gen.RestoreMan
 	if err := checkVersion(l, in.CurrentVersion); err != nil {
 		return nil, err
 	}
-	entries, ok := l.History[val(in.PreviousVersion)]
+	entries, ok := l.History[ptr.Val(in.PreviousVersion)]
 	if !ok {
-		return nil, noVersion(l, val(in.PreviousVersion))
+		return nil, noVersion(l, ptr.Val(in.PreviousVersion))
 	}
 	next := newVersion(l, entries)
 	next.State = listRestored
@@ -382,7 +383,7 @@ func listState(l *model.PrefixList) string {
 func toPrefixList(l *model.PrefixList) *gen.ManagedPrefixList {
 	return &gen.ManagedPrefixList{
 		PrefixListId: &l.ID, PrefixListName: &l.Name, AddressFamily: new("IPv4"), State: new(listState(l)), OwnerId: &l.Account,
-		PrefixListArn: new("arn:aws:ec2:" + l.Region + ":" + l.Account + ":prefix-list/" + l.ID),
+		PrefixListArn: new(l.ARNOf("ec2", "prefix-list/"+l.ID)),
 		MaxEntries:    new(int64(l.MaxEntries)), Version: &l.Version, Tags: tagsOrEmpty(l.Tags),
 	}
 }
@@ -407,7 +408,7 @@ func (a *API) getManagedPrefixListEntries(c *action.Call, in *gen.GetManagedPref
 	entries = slices.SortedFunc(slices.Values(entries), func(x, y model.PrefixEntry) int { return cmp.Compare(key(x), key(y)) })
 	rows, next := wire.Take(page, slices.Values(entries), key, func(model.PrefixEntry) bool { return true })
 	to := func(e model.PrefixEntry) *gen.PrefixListEntry {
-		return &gen.PrefixListEntry{Cidr: new(e.CIDR.String()), Description: str(e.Description)}
+		return &gen.PrefixListEntry{Cidr: new(e.CIDR.String()), Description: ptr.NonZero(e.Description)}
 	}
 	return &gen.GetManagedPrefixListEntriesResult{Entries: described(rows, to), NextToken: next}, nil
 }

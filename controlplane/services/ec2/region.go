@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerRegions(r *wire.Registry[*action.Call]) {
@@ -34,13 +35,13 @@ func (a *API) describeRegions(_ *action.Call, in *gen.DescribeRegionsRequest) (*
 	}
 	for _, name := range in.RegionNames {
 		if a.region(name) == nil {
-			return nil, apierr.New("InvalidParameterValue", "Invalid region ( %s ) provided.", clip(name))
+			return nil, apierr.New("InvalidParameterValue", "Invalid region ( %s ) provided.", apierr.Clip(name))
 		}
 	}
 	out := &gen.DescribeRegionsResult{Regions: []*gen.Region{}}
 	for _, r := range a.deps.Regions {
 		if match(r) && (len(in.RegionNames) == 0 || slices.Contains(in.RegionNames, r.Name)) {
-			out.Regions = append(out.Regions, &gen.Region{RegionName: &r.Name, Endpoint: str(r.Endpoint), OptInStatus: new(notOptIn)})
+			out.Regions = append(out.Regions, &gen.Region{RegionName: &r.Name, Endpoint: ptr.NonZero(r.Endpoint), OptInStatus: new(notOptIn)})
 		}
 	}
 	return out, nil
@@ -100,7 +101,7 @@ func unknownZones(wanted []string, zones []Zone, name func(Zone) string) error {
 	var unknown []string
 	for _, w := range wanted {
 		if !slices.ContainsFunc(zones, func(z Zone) bool { return name(z) == w }) {
-			unknown = append(unknown, clip(w))
+			unknown = append(unknown, apierr.Clip(w))
 		}
 	}
 	if unknown == nil {

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // resource is all that lookups, listings and tags have to know of a kind of rows that users name
@@ -19,7 +20,7 @@ type resource[T any, P ownedRow[T]] struct {
 
 // require returns the caller's row with an id, or EC2's error.
 func (r resource[T, P]) require(c *action.Call, id *string) (P, error) {
-	return require[T, P](c, r.kind, r.table, val(id))
+	return require[T, P](c, r.kind, r.table, ptr.Val(id))
 }
 
 // listing is a Describe of the caller's rows. Filters without Tags are on the fields alone.

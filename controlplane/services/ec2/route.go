@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const routePartial = "IPv4; no transit, local, carrier or virtual private gateways, no endpoints"
@@ -58,7 +59,7 @@ func (d destination) where() (r model.Route, err error) {
 		r.PrefixList = *d.list
 		return r, nil
 	}
-	r.Destination, err = parseBlock("destinationCidrBlock", val(d.cidr))
+	r.Destination, err = parseBlock("destinationCidrBlock", ptr.Val(d.cidr))
 	return r, err
 }
 
@@ -100,7 +101,7 @@ func askedOfCreate(in *gen.CreateRouteRequest) routeRequest {
 }
 
 func askedOfReplace(in *gen.ReplaceRouteRequest) routeRequest {
-	return routeRequest{destination{in.DestinationCidrBlock, in.DestinationIpv6CidrBlock, in.DestinationPrefixListId}, val(in.LocalTarget), []routeTarget{
+	return routeRequest{destination{in.DestinationCidrBlock, in.DestinationIpv6CidrBlock, in.DestinationPrefixListId}, ptr.Val(in.LocalTarget), []routeTarget{
 		{"gatewayId", in.GatewayId}, {"natGatewayId", in.NatGatewayId}, {"vpcPeeringConnectionId", in.VpcPeeringConnectionId},
 		{"networkInterfaceId", in.NetworkInterfaceId}, {"instanceId", in.InstanceId}, {"egressOnlyInternetGatewayId", in.EgressOnlyInternetGatewayId},
 		{"transitGatewayId", in.TransitGatewayId}, {"localGatewayId", in.LocalGatewayId}, {"carrierGatewayId", in.CarrierGatewayId},
@@ -302,7 +303,7 @@ func resolveTarget(c *action.Call, t *model.RouteTable, named routeTarget) (stri
 func routeGateway(c *action.Call, id string) (*model.InternetGateway, error) {
 	g := store.InternetGateways.Get(c, id)
 	if g == nil || !g.OwnedBy(c.Account, c.Region) {
-		return nil, apierr.New("InvalidGatewayID.NotFound", "The gateway ID '%s' does not exist", clip(id))
+		return nil, apierr.New("InvalidGatewayID.NotFound", "The gateway ID '%s' does not exist", apierr.Clip(id))
 	}
 	return g, nil
 }
@@ -374,7 +375,7 @@ func (a *API) deleteRoute(c *action.Call, in *gen.DeleteRouteRequest) (*gen.Dele
 
 // toRoute shows a route as DescribeRouteTables does.
 func toRoute(r store.Reader, t *model.RouteTable, x model.Route) *gen.Route {
-	out := &gen.Route{Origin: new(x.Origin), State: new("active"), DestinationPrefixListId: str(x.PrefixList)}
+	out := &gen.Route{Origin: new(x.Origin), State: new("active"), DestinationPrefixListId: ptr.NonZero(x.PrefixList)}
 	if x.Destination.IsValid() {
 		out.DestinationCidrBlock = new(x.Destination.String())
 	}

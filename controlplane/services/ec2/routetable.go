@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 type routeTableRow = rowWithReader[*model.RouteTable]
@@ -123,7 +124,7 @@ func toRouteTableAssociation(t *model.RouteTable, id, subnet string) *gen.RouteT
 	return &gen.RouteTableAssociation{
 		RouteTableAssociationId: &id,
 		RouteTableId:            &t.ID,
-		SubnetId:                str(subnet),
+		SubnetId:                ptr.NonZero(subnet),
 		Main:                    new(subnet == ""),
 		AssociationState:        associated(),
 	}

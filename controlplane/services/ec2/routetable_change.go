@@ -40,7 +40,7 @@ func (a *API) createRouteTable(c *action.Call, in *gen.CreateRouteTableRequest) 
 		return nil, err
 	}
 	t := &model.RouteTable{
-		ID: ids.New(ids.RouteTable), Owned: owner(c), VPC: v.ID,
+		ID: ids.New(ids.RouteTable), Owned: c.Owner(), VPC: v.ID,
 		Subnets: map[string]string{}, Routes: localRoutes(v), Tags: tags["route-table"].Clone(),
 	}
 	c.Made = t.ID
@@ -142,7 +142,7 @@ func findAssociation(c *action.Call, id string) (*model.RouteTable, string, erro
 }
 
 func noAssociation(id string) error {
-	return apierr.New("InvalidAssociationID.NotFound", "The association ID '%s' does not exist", clip(id))
+	return apierr.New("InvalidAssociationID.NotFound", "The association ID '%s' does not exist", apierr.Clip(id))
 }
 
 func (a *API) disassociateRouteTable(c *action.Call, in *gen.DisassociateRouteTableRequest) (*gen.DisassociateRouteTableResult, error) {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSecurityGroups(r *wire.Registry[*action.Call]) {
@@ -22,18 +23,18 @@ func (a *API) registerSecurityGroups(r *wire.Registry[*action.Call]) {
 }
 
 func checkCreateSecurityGroup(in *gen.CreateSecurityGroupRequest) error {
-	name, description := val(in.GroupName), val(in.Description)
+	name, description := ptr.Val(in.GroupName), ptr.Val(in.Description)
 	switch {
 	case name == "":
 		return apierr.New("MissingParameter", "The request must contain the parameter GroupName")
 	case description == "":
 		return apierr.New("MissingParameter", "The request must contain the parameter GroupDescription")
 	case strings.HasPrefix(name, "sg-"):
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter GroupName is invalid. Group names may not be in the format sg-*.", clip(name))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter GroupName is invalid. Group names may not be in the format sg-*.", apierr.Clip(name))
 	case strings.TrimRight(name, " ") == defaultGroupName:
 		return apierr.New("InvalidParameterValue", "Cannot use reserved security group name: default")
 	case !validGroupText(name) || strings.TrimSpace(name) == "":
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter GroupName is invalid. Valid names are strings less than 256 characters from the following set:  a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*", clip(name))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter GroupName is invalid. Valid names are strings less than 256 characters from the following set:  a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*", apierr.Clip(name))
 	case !validGroupText(description):
 		return apierr.New("InvalidParameterValue", "Invalid security group description. Valid descriptions are strings less than 256 characters from the following set:  a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*")
 	}
@@ -66,7 +67,7 @@ func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupReq
 		return nil, err
 	}
 	g := &model.SecurityGroup{
-		ID: ids.New(ids.SecurityGroup), Owned: owner(c), VPC: vpc.ID,
+		ID: ids.New(ids.SecurityGroup), Owned: c.Owner(), VPC: vpc.ID,
 		Name: name, Description: *in.Description, Created: c.Now(), Tags: tags["security-group"].Clone(),
 	}
 	if err := store.SecurityGroups.Put(c.Tx, g); err != nil {
@@ -81,7 +82,7 @@ func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupReq
 
 // arn names a resource as AWS does.
 func arn(o model.Owned, kind, id string) *string {
-	return new("arn:aws:ec2:" + o.Region + ":" + o.Account + ":" + kind + "/" + id)
+	return new(o.ARNOf("ec2", kind+"/"+id))
 }
 
 func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupRequest) (*gen.DeleteSecurityGroupResult, error) {
@@ -243,9 +244,9 @@ func toPermissions(reader store.Reader, rules []*model.SecurityRule) []*gen.IpPe
 		case r.Source != "":
 			p.UserIdGroupPairs = append(p.UserIdGroupPairs, pairOf(reader, r))
 		case r.PrefixList != "":
-			p.PrefixListIds = append(p.PrefixListIds, &gen.PrefixListId{PrefixListId: &r.PrefixList, Description: str(r.Description)})
+			p.PrefixListIds = append(p.PrefixListIds, &gen.PrefixListId{PrefixListId: &r.PrefixList, Description: ptr.NonZero(r.Description)})
 		default:
-			p.IpRanges = append(p.IpRanges, &gen.IpRange{CidrIp: new(r.CIDR.String()), Description: str(r.Description)})
+			p.IpRanges = append(p.IpRanges, &gen.IpRange{CidrIp: new(r.CIDR.String()), Description: ptr.NonZero(r.Description)})
 		}
 	}
 	return out
@@ -256,7 +257,7 @@ func sourceAccount(r *model.SecurityRule) string { return cmp.Or(r.SourceAccount
 
 // pairOf shows a rule's source group; of one in another VPC also how that is reached.
 func pairOf(reader store.Reader, r *model.SecurityRule) *gen.UserIdGroupPair {
-	out := &gen.UserIdGroupPair{GroupId: &r.Source, UserId: new(sourceAccount(r)), Description: str(r.Description)}
+	out := &gen.UserIdGroupPair{GroupId: &r.Source, UserId: new(sourceAccount(r)), Description: ptr.NonZero(r.Description)}
 	if r.SourceVPC == "" {
 		return out
 	}
@@ -275,7 +276,7 @@ func hasPorts(protocol string) bool {
 }
 
 func groupNameNotFound(name, vpc string) error {
-	return apierr.New("InvalidGroup.NotFound", "The security group '%s' does not exist in VPC '%s'", clip(name), vpc)
+	return apierr.New("InvalidGroup.NotFound", "The security group '%s' does not exist in VPC '%s'", apierr.Clip(name), vpc)
 }
 
 // groupByIDOrName finds the group that a request is about; names are those of the

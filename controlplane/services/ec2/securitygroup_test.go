@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func TestCreateSecurityGroup(t *testing.T) {
@@ -206,10 +207,10 @@ func TestPermissionsAreGroupedByPorts(t *testing.T) {
 			line += fmt.Sprintf(" %d-%d", *p.FromPort, *p.ToPort)
 		}
 		for _, r := range p.IpRanges {
-			line += fmt.Sprintf(" %s(%s)", *r.CidrIp, val(r.Description))
+			line += fmt.Sprintf(" %s(%s)", *r.CidrIp, ptr.Val(r.Description))
 		}
 		for _, g := range p.UserIdGroupPairs {
-			line += fmt.Sprintf(" %s/%s(%s)", *g.UserId, *g.GroupId, val(g.Description))
+			line += fmt.Sprintf(" %s/%s(%s)", *g.UserId, *g.GroupId, ptr.Val(g.Description))
 		}
 		text = append(text, line)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSecurityRules(r *wire.Registry[*action.Call]) {
@@ -95,7 +96,7 @@ func (a *API) authorizeEgress(c *action.Call, in *gen.AuthorizeSecurityGroupEgre
 	if err != nil {
 		return nil, err
 	}
-	g, err := getGroup(c, val(in.GroupId))
+	g, err := getGroup(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +175,7 @@ func (a *API) revokeIngress(c *action.Call, in *gen.RevokeSecurityGroupIngressRe
 }
 
 func (a *API) revokeEgress(c *action.Call, in *gen.RevokeSecurityGroupEgressRequest) (*gen.RevokeSecurityGroupEgressResult, error) {
-	g, err := getGroup(c, val(in.GroupId))
+	g, err := getGroup(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
@@ -244,7 +245,7 @@ func rulesByPermission(c *action.Call, g *model.SecurityGroup, egress bool, perm
 func resolveStale(c *action.Call, g *model.SecurityGroup, wanted []statedRule, existing map[permission]*model.SecurityRule) error {
 	for i := range wanted {
 		w := &wanted[i]
-		if w.pair == nil || val(w.pair.GroupId) == "" {
+		if w.pair == nil || ptr.Val(w.pair.GroupId) == "" {
 			continue
 		}
 		named := w.permission
@@ -317,11 +318,11 @@ func updateDescriptions(c *action.Call, g *model.SecurityGroup, egress bool, per
 			if err := checkRuleDescription(n.Description); err != nil {
 				return err
 			}
-			found, err := rulesByID(c, g, egress, []string{val(n.SecurityGroupRuleId)})
+			found, err := rulesByID(c, g, egress, []string{ptr.Val(n.SecurityGroupRuleId)})
 			if err != nil {
 				return err
 			}
-			rules, texts = append(rules, found...), append(texts, val(n.Description))
+			rules, texts = append(rules, found...), append(texts, ptr.Val(n.Description))
 		}
 	default:
 		return apierr.New("MissingParameter", "Either 'ipPermissions' or 'securityGroupRuleDescriptions' should be provided.")
@@ -337,7 +338,7 @@ func updateDescriptions(c *action.Call, g *model.SecurityGroup, egress bool, per
 }
 
 func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGroupRulesRequest) (*gen.ModifySecurityGroupRulesResult, error) {
-	g, err := getGroup(c, val(in.GroupId))
+	g, err := getGroup(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
@@ -346,7 +347,7 @@ func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGro
 	}
 	seen := map[string]bool{}
 	for _, u := range in.SecurityGroupRules {
-		id := val(u.SecurityGroupRuleId)
+		id := ptr.Val(u.SecurityGroupRuleId)
 		if err := securityRuleKind.check(id); err != nil {
 			return nil, err
 		}
@@ -386,7 +387,7 @@ func modifiedRule(c *action.Call, g *model.SecurityGroup, rule *model.SecurityRu
 	if want == nil {
 		return nil, apierr.New("MissingParameter", "The request must contain the parameter securityGroupRule")
 	}
-	if p := val(want.IpProtocol); (p == protoTCP || p == protoUDP) && (want.FromPort == nil || want.ToPort == nil) {
+	if p := ptr.Val(want.IpProtocol); (p == protoTCP || p == protoUDP) && (want.FromPort == nil || want.ToPort == nil) {
 		return nil, apierr.New("InvalidParameterValue", "Invalid value for portRange. Must specify both from and to ports with TCP/UDP.")
 	}
 	p := &gen.IpPermission{IpProtocol: want.IpProtocol, FromPort: want.FromPort, ToPort: want.ToPort}
@@ -451,7 +452,7 @@ var ruleListing = &listing[*model.SecurityRule]{
 
 func (a *API) describeSecurityGroupRules(c *action.Call, in *gen.DescribeSecurityGroupRulesRequest) (*gen.DescribeSecurityGroupRulesResult, error) {
 	for _, f := range in.Filters {
-		if f != nil && val(f.Name) == "group-id" {
+		if f != nil && ptr.Val(f.Name) == "group-id" {
 			if err := checkGroupPatterns(f.Values); err != nil {
 				return nil, err
 			}
@@ -488,7 +489,7 @@ func toRule(reader store.Reader, r *model.SecurityRule) *gen.SecurityGroupRule {
 		IpProtocol:   &r.Protocol,
 		FromPort:     new(int64(r.FromPort)),
 		ToPort:       new(int64(r.ToPort)),
-		Description:  str(r.Description),
+		Description:  ptr.NonZero(r.Description),
 		Tags:         tagsOrEmpty(r.Tags),
 	}
 	switch {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSnapshots(r *wire.Registry[*action.Call]) {
@@ -50,8 +51,8 @@ func checkCreateSnapshot(in *gen.CreateSnapshotRequest) error {
 }
 
 func checkSnapshotDescription(d *string) error {
-	if len([]rune(val(d))) > maxDescription {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter description is invalid. Invalid description: it must be no longer than %d characters.", clip(*d), maxDescription)
+	if len([]rune(ptr.Val(d))) > maxDescription {
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter description is invalid. Invalid description: it must be no longer than %d characters.", apierr.Clip(*d), maxDescription)
 	}
 	return nil
 }
@@ -71,7 +72,7 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 	if err := a.moreSnapshots(c, 1); err != nil {
 		return nil, err
 	}
-	s, err := beginSnapshot(c, v, model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone()})
+	s, err := beginSnapshot(c, v, model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone()})
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +93,7 @@ func beginSnapshot(c *action.Call, v *model.Volume, s model.Snapshot) (*model.Sn
 	if err := opensVolume(c, v); err != nil {
 		return nil, err
 	}
-	s.Owned = owner(c)
+	s.Owned = c.Owner()
 	made, err := lifecycle.BeginSnapshot(c.Tx, v, s)
 	if errors.Is(err, lifecycle.ErrNoRepository) {
 		return nil, apierr.New("Unsupported", "There can be no snapshot of the volume '%s': %v.", v.ID, err)
@@ -273,7 +274,7 @@ func toSnapshot(s *model.Snapshot) *gen.Snapshot {
 	state, message := s.Shown()
 	return &gen.Snapshot{
 		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
-		StartTime: &s.Created, State: new(string(state)), StateMessage: str(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
-		Encrypted: new(s.KMSKey != ""), KmsKeyId: str(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: toTags(s.Tags),
+		StartTime: &s.Created, State: new(string(state)), StateMessage: ptr.NonZero(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
+		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: toTags(s.Tags),
 	}
 }

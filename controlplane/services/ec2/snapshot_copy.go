@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
@@ -57,7 +58,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	if err := a.moreSnapshots(c, 1); err != nil {
 		return nil, err
 	}
-	s, err := a.copyOf(c, of, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone()})
+	s, err := a.copyOf(c, of, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone()})
 	if errors.Is(err, lifecycle.ErrNoRepository) {
 		return nil, apierr.New("Unsupported", "There can be no copy of the snapshot '%s': no host that is up reaches it.", of.ID)
 	} else if err != nil {
@@ -79,6 +80,6 @@ func (a *API) copyOf(c *action.Call, of *model.Snapshot, e encryption, s model.S
 	if k != nil {
 		s.KMSKey = k.ARN()
 	}
-	s.Owned = owner(c)
+	s.Owned = c.Owner()
 	return lifecycle.CopySnapshot(c.Tx, of, s)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSnapshotLocks(r *wire.Registry[*action.Call]) {
@@ -26,7 +27,7 @@ const (
 )
 
 func checkLockSnapshot(in *gen.LockSnapshotRequest) error {
-	days, coolOff := orDefault(in.LockDuration, 1), orDefault(in.CoolOffPeriod, 1)
+	days, coolOff := ptr.Or(in.LockDuration, 1), ptr.Or(in.CoolOffPeriod, 1)
 	switch {
 	case in.SnapshotId == nil:
 		return missing("snapshotId")
@@ -56,7 +57,7 @@ func lockSnapshot(c *action.Call, in *gen.LockSnapshotRequest) (*gen.LockSnapsho
 		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter expirationDate is invalid. It must be at least a day ahead, and at most %d.", e.Format(time.RFC3339), maxLockDays)
 	}
 	next := *s
-	next.Lock = model.SnapshotLock{Mode: *in.LockMode, Created: now, Days: int(val(in.LockDuration)), Expires: val(in.ExpirationDate).UTC(), CoolOff: int(val(in.CoolOffPeriod))}
+	next.Lock = model.SnapshotLock{Mode: *in.LockMode, Created: now, Days: int(ptr.Val(in.LockDuration)), Expires: ptr.Val(in.ExpirationDate).UTC(), CoolOff: int(ptr.Val(in.CoolOffPeriod))}
 	if s.LockState(now) == model.Compliance {
 		_, had := s.LockSpan()
 		_, has := next.LockSpan()

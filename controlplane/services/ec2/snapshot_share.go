@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
@@ -33,7 +34,7 @@ func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
 		return &gen.DisableSnapshotBlockPublicAccessResult{State: new(lifecycle.SharingUnblocked)}, blockSharing(c, lifecycle.SharingUnblocked)
 	})
 	wire.Handle(r, wire.Spec{Name: "GetSnapshotBlockPublicAccessState", Resource: "account"}, func(c *action.Call, _ *gen.GetSnapshotBlockPublicAccessStateRequest) (*gen.GetSnapshotBlockPublicAccessStateResult, error) {
-		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SharingBlocked(c, owner(c)))}, nil
+		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SharingBlocked(c, c.Owner()))}, nil
 	})
 }
 
@@ -114,7 +115,7 @@ func restorableByOne(c *action.Call, s *model.Snapshot, accounts []string) bool 
 const volumePermission = "createVolumePermission"
 
 func modifySnapshotAttribute(c *action.Call, in *gen.ModifySnapshotAttributeRequest) (*gen.ModifySnapshotAttributeResult, error) {
-	if name := orDefault(in.Attribute, volumePermission); name != volumePermission {
+	if name := ptr.Or(in.Attribute, volumePermission); name != volumePermission {
 		return nil, apierr.New("UnsupportedOperation", "Of snapshots, %s alone can be changed.", volumePermission)
 	}
 	add, remove, err := volumePermissions(in)
@@ -160,7 +161,7 @@ func mayShare(c *action.Call, s *model.Snapshot, withAll bool) error {
 	if s.KMSKey != "" && withAll {
 		return apierr.New("OperationNotPermitted", "Encrypted snapshots cannot be public: share the snapshot '%s' with accounts.", s.ID)
 	}
-	if withAll && lifecycle.SharingBlocked(c, owner(c)) != lifecycle.SharingUnblocked {
+	if withAll && lifecycle.SharingBlocked(c, c.Owner()) != lifecycle.SharingUnblocked {
 		return apierr.New("OperationNotPermitted", "You can't publicly share snapshots: the account blocks it in this region (GetSnapshotBlockPublicAccessState).")
 	}
 	return nil
@@ -178,13 +179,13 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 	for _, u := range in.UserIds {
 		old = append(old, &gen.CreateVolumePermission{UserId: &u})
 	}
-	switch op := val(in.OperationType); {
+	switch op := ptr.Val(in.OperationType); {
 	case op == "add":
 		add = append(add, old...)
 	case op == "remove":
 		remove = append(remove, old...)
 	case len(old) > 0:
-		return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter operationType is invalid. Expecting add or remove.", clip(op))
+		return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter operationType is invalid. Expecting add or remove.", apierr.Clip(op))
 	}
 	if len(add)+len(remove) == 0 {
 		return nil, nil, apierr.New("InvalidParameterCombination", "No permissions specified: name accounts or the group all.")
@@ -199,9 +200,9 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 		case p.Group != nil && p.UserId != nil:
 			return nil, nil, apierr.New("InvalidParameterCombination", "A permission is for an account or for a group, and not for both.")
 		case p.Group != nil && *p.Group != "all":
-			return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter group is invalid. Expecting all.", clip(*p.Group))
+			return nil, nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter group is invalid. Expecting all.", apierr.Clip(*p.Group))
 		case p.UserId != nil && !accountID(*p.UserId):
-			return nil, nil, apierr.New("InvalidUserID.Malformed", "Invalid user id: \"%s\" (expecting an account's 12 digits)", clip(*p.UserId))
+			return nil, nil, apierr.New("InvalidUserID.Malformed", "Invalid user id: \"%s\" (expecting an account's 12 digits)", apierr.Clip(*p.UserId))
 		}
 	}
 	return add, remove, nil
@@ -231,8 +232,8 @@ func describeSnapshotAttribute(c *action.Call, in *gen.DescribeSnapshotAttribute
 }
 
 func resetSnapshotAttribute(c *action.Call, in *gen.ResetSnapshotAttributeRequest) (*gen.ResetSnapshotAttributeResult, error) {
-	if name := val(in.Attribute); name != volumePermission {
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Expecting %s.", clip(name), volumePermission)
+	if name := ptr.Val(in.Attribute); name != volumePermission {
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Expecting %s.", apierr.Clip(name), volumePermission)
 	}
 	s, err := ownStoredSnapshot(c, in.SnapshotId)
 	if err != nil {

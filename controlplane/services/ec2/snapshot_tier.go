@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSnapshotTiers(r *wire.Registry[*action.Call]) {
@@ -62,7 +63,7 @@ func modifySnapshotTier(c *action.Call, in *gen.ModifySnapshotTierRequest) (*gen
 }
 
 func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*gen.RestoreSnapshotTierResult, error) {
-	permanent, days := val(in.PermanentRestore), val(in.TemporaryRestoreDays)
+	permanent, days := ptr.Val(in.PermanentRestore), ptr.Val(in.TemporaryRestoreDays)
 	switch {
 	case permanent && in.TemporaryRestoreDays != nil:
 		return nil, apierr.New("InvalidParameterCombination", "A restore is permanent or for temporaryRestoreDays, and not both.")

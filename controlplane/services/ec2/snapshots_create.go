@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerCreateSnapshots(r *wire.Registry[*action.Call]) {
@@ -74,7 +75,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 	}
 	out, moment := &gen.CreateSnapshotsResult{}, ids.New(ids.Snapshot)
 	for _, v := range volumes {
-		s := model.Snapshot{Description: val(in.Description), Tags: tags["snapshot"].Clone(), Moment: moment}
+		s := model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone(), Moment: moment}
 		if in.CopyTagsFromSource != nil {
 			s.Tags = v.Tags.Clone()
 			if s.Tags == nil {
@@ -111,7 +112,7 @@ func chosenVolumes(c *action.Call, i *model.Instance, in *gen.InstanceSpecificat
 		}
 		data = slices.Delete(data, at, at+1)
 	}
-	if root := store.Volumes.Get(c, i.RootVolume); root != nil && !val(in.ExcludeBootVolume) {
+	if root := store.Volumes.Get(c, i.RootVolume); root != nil && !ptr.Val(in.ExcludeBootVolume) {
 		data = slices.Insert(data, 0, root)
 	}
 	if len(data) == 0 {

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // An account may ask for maxSpotAtOnce instances in one call, and have maxSpotRequests, counting those that ended lately.
@@ -52,19 +53,19 @@ func resolveMarket(c *action.Call, l *launch) (err error) {
 	if m == nil {
 		return nil
 	}
-	o := val(m.SpotOptions)
+	o := ptr.Val(m.SpotOptions)
 	r := &model.SpotRequest{
-		Owned: owner(c), Persistent: val(o.SpotInstanceType) == "persistent", Action: orDefault(o.InstanceInterruptionBehavior, "terminate"),
-		Until: val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.name],
+		Owned: c.Owner(), Persistent: ptr.Val(o.SpotInstanceType) == "persistent", Action: ptr.Or(o.InstanceInterruptionBehavior, "terminate"),
+		Until: ptr.Val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.name],
 	}
-	r.MaxPrice, _ = strconv.ParseFloat(val(o.MaxPrice), 64)
+	r.MaxPrice, _ = strconv.ParseFloat(ptr.Val(o.MaxPrice), 64)
 	switch {
 	case !c.Knows(5):
 		return store.ErrUpgrading
-	case orDefault(m.MarketType, "spot") != "spot", val(o.BlockDurationMinutes) != 0, r.Action == "hibernate", l.place.Tenancy == tenancyHost, l.place.Target != "":
+	case ptr.Or(m.MarketType, "spot") != "spot", ptr.Val(o.BlockDurationMinutes) != 0, r.Action == "hibernate", l.place.Tenancy == tenancyHost, l.place.Target != "":
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: the one market is Spot, without durations, hibernation, Dedicated Hosts and capacity reservations.")
-	case val(o.MaxPrice) != "" && !(r.MaxPrice > 0 && r.MaxPrice < 1e6):
-		return apierr.New("InvalidParameterValue", "Invalid value '%s' for the maximum price. It is a positive number, such as 0.05.", clip(*o.MaxPrice))
+	case ptr.Val(o.MaxPrice) != "" && !(r.MaxPrice > 0 && r.MaxPrice < 1e6):
+		return apierr.New("InvalidParameterValue", "Invalid value '%s' for the maximum price. It is a positive number, such as 0.05.", apierr.Clip(*o.MaxPrice))
 	case r.Action == "stop" && !r.Persistent:
 		return apierr.New("InvalidParameterCombination", "The request with type 'one-time' is not supported when instanceInterruptionBehavior is set to 'stop'.")
 	}
@@ -114,7 +115,7 @@ func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *Instanc
 	if i.Spot.Request == "" {
 		return nil
 	}
-	r := val(store.SpotRequests.Get(c, i.Spot.Request))
+	r := ptr.Val(store.SpotRequests.Get(c, i.Spot.Request))
 	if !r.Persistent || r.State == model.SpotCancelled {
 		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
 	}
@@ -164,9 +165,9 @@ func (a *API) laterAccess(r *accessOf, as string, in *gen.RunInstancesRequest) {
 }
 
 func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (*gen.RequestSpotInstancesResult, error) {
-	n := int(orDefault(in.InstanceCount, 1))
+	n := int(ptr.Or(in.InstanceCount, 1))
 	switch {
-	case val(in.LaunchGroup)+val(in.AvailabilityZoneGroup) != "":
+	case ptr.Val(in.LaunchGroup)+ptr.Val(in.AvailabilityZoneGroup) != "":
 		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: launch groups and zone groups.")
 	case n < 1 || n > maxSpotAtOnce:
 		return nil, apierr.New("InvalidParameterValue", "InstanceCount must be from 1 to %d.", maxSpotAtOnce)
@@ -184,7 +185,7 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 	out := new(gen.RequestSpotInstancesResult)
 	for range n {
 		r := *l.spot
-		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), val(in.ValidFrom), tags[spotRequests.name]
+		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), ptr.Val(in.ValidFrom), tags[spotRequests.name]
 		if err := setSpotStatus(c.Tx, &r, model.SpotOpen, "pending-evaluation", ""); err != nil {
 			return nil, err
 		}

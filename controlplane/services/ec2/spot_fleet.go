@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
@@ -51,12 +52,12 @@ func spotFleetOptions(in *gen.SpotFleetRequestConfigData) (out []fleetOption) {
 			if g.GroupId != nil {
 				o.inline.SecurityGroupIds = append(o.inline.SecurityGroupIds, *g.GroupId)
 			} else {
-				o.inline.SecurityGroups = append(o.inline.SecurityGroups, val(g.GroupName))
+				o.inline.SecurityGroups = append(o.inline.SecurityGroups, ptr.Val(g.GroupName))
 			}
 		}
 		o.MaxPrice, o.WeightedCapacity, o.InstanceRequirements = s.SpotPrice, s.WeightedCapacity, *alike[*gen.InstanceRequirementsRequest](s.InstanceRequirements)
-		for subnet := range strings.SplitSeq(val(s.SubnetId), ",") { // one specification may name several
-			o.SubnetId = str(strings.TrimSpace(subnet))
+		for subnet := range strings.SplitSeq(ptr.Val(s.SubnetId), ",") { // one specification may name several
+			o.SubnetId = ptr.NonZero(strings.TrimSpace(subnet))
 			out = append(out, o)
 		}
 	}
@@ -72,7 +73,7 @@ var spotStrategies = map[string]string{"capacityOptimized": "capacity-optimized"
 func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequestConfigData) (err error) {
 	in.AllocationStrategy, in.OnDemandAllocationStrategy = cmp.Or(in.AllocationStrategy, new("lowestPrice")), cmp.Or(in.OnDemandAllocationStrategy, new("lowestPrice"))
 	in.Type, in.InstanceInterruptionBehavior, in.ExcessCapacityTerminationPolicy = cmp.Or(in.Type, new("maintain")), cmp.Or(in.InstanceInterruptionBehavior, new("terminate")), cmp.Or(in.ExcessCapacityTerminationPolicy, new("Default"))
-	in.ReplaceUnhealthyInstances, in.TerminateInstancesWithExpiration, in.OnDemandTargetCapacity = new(val(in.ReplaceUnhealthyInstances)), new(val(in.TerminateInstancesWithExpiration)), new(val(in.OnDemandTargetCapacity))
+	in.ReplaceUnhealthyInstances, in.TerminateInstancesWithExpiration, in.OnDemandTargetCapacity = new(ptr.Val(in.ReplaceUnhealthyInstances)), new(ptr.Val(in.TerminateInstancesWithExpiration)), new(ptr.Val(in.OnDemandTargetCapacity))
 	excess := map[string]string{"default": "termination", "notermination": "no-termination"}[strings.ToLower(*in.ExcessCapacityTerminationPolicy)]
 	switch {
 	case len(in.LaunchSpecifications) > 0 && len(in.LaunchTemplateConfigs) > 0, *in.Type == "instant", excess == "":
@@ -98,12 +99,12 @@ func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequ
 func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequest) (*gen.RequestSpotFleetResponse, error) {
 	in := new(*request.SpotFleetRequestConfig)
 	tags, err := parseTagSpecs(in.TagSpecifications, spotFleets.name)
-	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: owner(c), Created: c.Now(), Tags: tags[spotFleets.name]}
+	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[spotFleets.name]}
 	if err := cmp.Or(err, a.setSpotFleet(c, f, in)); err != nil {
 		return nil, err
 	}
 	for other := range ownedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
-		if val(in.ClientToken) != "" && val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
+		if ptr.Val(in.ClientToken) != "" && ptr.Val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
 			return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &other.ID}, nil
 		}
 	}
@@ -127,7 +128,7 @@ func (a *API) modifySpotFleet(c *action.Call, in *gen.ModifySpotFleetRequestRequ
 		return nil, err
 	}
 	next := unpacked[gen.SpotFleetRequestConfigData](f.Config)
-	if val(next.Type) != "maintain" || !f.Deleted.IsZero() {
+	if ptr.Val(next.Type) != "maintain" || !f.Deleted.IsZero() {
 		return nil, apierr.New("FleetNotInModifiableState", "Only an active Spot fleet of the type maintain can be modified.")
 	}
 	overlay(next, alike[gen.SpotFleetRequestConfigData](in))
@@ -150,7 +151,7 @@ func cancelSpotFleets(c *action.Call, in *gen.CancelSpotFleetRequestsRequest) (*
 		f, err := getSpotFleet(c, id)
 		if err != nil {
 			code := map[bool]string{true: "fleetRequestIdDoesNotExist", false: "fleetRequestIdMalformed"}[ids.Valid(ids.SpotFleet, id)]
-			out.UnsuccessfulFleetRequests = append(out.UnsuccessfulFleetRequests, &gen.CancelSpotFleetRequestsErrorItem{SpotFleetRequestId: new(clip(id)), Error: &gen.CancelSpotFleetRequestsError{Code: &code, Message: new("There is no such Spot fleet.")}})
+			out.UnsuccessfulFleetRequests = append(out.UnsuccessfulFleetRequests, &gen.CancelSpotFleetRequestsErrorItem{SpotFleetRequestId: new(apierr.Clip(id)), Error: &gen.CancelSpotFleetRequestsError{Code: &code, Message: new("There is no such Spot fleet.")}})
 			continue
 		}
 		was := spotFleetState(c, f)
@@ -169,7 +170,7 @@ func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest
 		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
 		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
 		for _, s := range config.LaunchSpecifications {
-			s.SpotPrice = new(val(s.SpotPrice)) // Terraform's provider ends without it
+			s.SpotPrice = new(ptr.Val(s.SpotPrice)) // Terraform's provider ends without it
 		}
 		config.InstancePoolsToUseCount = cmp.Or(config.InstancePoolsToUseCount, new(int64(1)))
 		return &gen.SpotFleetRequestConfig{SpotFleetRequestId: &f.ID, SpotFleetRequestState: spotFleetState(c, f), ActivityStatus: fleet.ActivityStatus, CreateTime: &f.Created, SpotFleetRequestConfig: config, Tags: fleet.Tags}

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // A zone's price changes by at least priceStep, at most once in priceEvery. Its last keptPrices are kept.
@@ -28,7 +29,7 @@ func priceAt(share float64, size lifecycle.Size) float64 {
 
 // prices returns a zone's history. It is written while the region has Spot requests; else the present use gives the last price.
 func (a *API) prices(c *action.Call, zone string) []model.PricePoint {
-	history := val(store.SpotPrices.Get(c, zone)).History
+	history := ptr.Val(store.SpotPrices.Get(c, zone)).History
 	if len(history) > 0 && store.SpotRequests.Has(c, "region", c.Region) {
 		return history
 	}
@@ -41,7 +42,7 @@ func (a *API) spotPrice(c *action.Call, zone string, size lifecycle.Size) float6
 }
 
 func notePrice(tx *store.Tx, zone string, share float64) error {
-	history := val(store.SpotPrices.Get(tx, zone)).History
+	history := ptr.Val(store.SpotPrices.Get(tx, zone)).History
 	if n := len(history) - 1; n >= 0 && (math.Abs(share/history[n].Share-1) < priceStep || tx.Now().Sub(history[n].At) < priceEvery) {
 		return nil
 	}
@@ -60,7 +61,7 @@ func (a *API) zonesOf(region string) (out []string) {
 }
 
 func priceKey(p *gen.SpotPrice) string {
-	return fmt.Sprintf("%020d %s %s", math.MaxInt64-p.Timestamp.Unix(), *p.AvailabilityZone, val(p.InstanceType))
+	return fmt.Sprintf("%020d %s %s", math.MaxInt64-p.Timestamp.Unix(), *p.AvailabilityZone, ptr.Val(p.InstanceType))
 }
 
 // describeSpotPrices lists the newest first, down to the one that was in force at the start time.
@@ -69,10 +70,10 @@ func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistor
 	linux := len(in.ProductDescriptions) == 0 || slices.ContainsFunc(in.ProductDescriptions, func(s string) bool { return strings.HasPrefix(s, spotProduct) })
 	for _, zone := range a.zonesOf(c.Region) {
 		for _, p := range slices.Backward(a.prices(c, zone)) {
-			if linux && orDefault(in.AvailabilityZone, zone) == zone && !p.At.After(orDefault(in.EndTime, p.At)) {
+			if linux && ptr.Or(in.AvailabilityZone, zone) == zone && !p.At.After(ptr.Or(in.EndTime, p.At)) {
 				shares[&gen.SpotPrice{AvailabilityZone: &zone, Timestamp: &p.At, ProductDescription: new(spotProduct)}] = p.Share
 			}
-			if !p.At.After(val(in.StartTime)) {
+			if !p.At.After(ptr.Val(in.StartTime)) {
 				break
 			}
 		}

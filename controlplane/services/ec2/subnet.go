@@ -67,7 +67,7 @@ func subnetCIDR(s subnetRow) []string    { return prefixStr(s.row.CIDR) }
 func subnetDefault(s subnetRow) []string { return boolStr(s.row.Default) }
 
 func subnetARN(s *model.Subnet) string {
-	return "arn:aws:ec2:" + s.Region + ":" + s.Account + ":subnet/" + s.ID
+	return s.ARNOf("ec2", "subnet/"+s.ID)
 }
 
 func (a *API) describeSubnets(c *action.Call, in *gen.DescribeSubnetsRequest) (*gen.DescribeSubnetsResult, error) {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
@@ -24,7 +25,7 @@ func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
 
 func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
 	switch {
-	case in.Ipv6CidrBlock != nil || val(in.Ipv6Native) || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil:
+	case in.Ipv6CidrBlock != nil || ptr.Val(in.Ipv6Native) || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil:
 		return refuseIPv6("An IPv6 CIDR block")
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return noIPAM()
@@ -74,7 +75,7 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 		return nil, err
 	}
 	s := &model.Subnet{
-		ID: ids.New(ids.Subnet), Owned: owner(c), VPC: v.ID, Zone: zone, CIDR: block,
+		ID: ids.New(ids.Subnet), Owned: c.Owner(), VPC: v.ID, Zone: zone, CIDR: block,
 		Created: c.Now(), Tags: tags["subnet"].Clone(),
 	}
 	if err := putSubnet(c.Tx, s); err != nil {
@@ -88,7 +89,7 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 // which the VPC has fewest.
 func (a *API) subnetZone(c *action.Call, in *gen.CreateSubnetRequest, others []*model.Subnet) (string, error) {
 	if in.AvailabilityZone != nil || in.AvailabilityZoneId != nil {
-		if zone, err := a.zoneOf(c, val(in.AvailabilityZone), val(in.AvailabilityZoneId)); err == nil {
+		if zone, err := a.zoneOf(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId)); err == nil {
 			return zone, nil
 		}
 		var here []string
@@ -96,7 +97,7 @@ func (a *API) subnetZone(c *action.Call, in *gen.CreateSubnetRequest, others []*
 			here = append(here, z.Name)
 		}
 		return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter availabilityZone is invalid. Subnets can currently only be created in the following availability zones: %s.",
-			clip(val(in.AvailabilityZone)+val(in.AvailabilityZoneId)), strings.Join(here, ", "))
+			apierr.Clip(ptr.Val(in.AvailabilityZone)+ptr.Val(in.AvailabilityZoneId)), strings.Join(here, ", "))
 	}
 	n := map[string]int{}
 	for _, s := range others {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Limits on tags (EC2 user guide, "Tag your resources").
@@ -137,7 +138,7 @@ func resolveTagged(c *action.Call, resources []string) ([]taggable, error) {
 	for i, id := range resources {
 		k := slices.IndexFunc(taggables, func(t taggable) bool { return t.kind.check(id) == nil })
 		if k < 0 {
-			return nil, apierr.New("InvalidID", "The ID '%s' is not valid", clip(id))
+			return nil, apierr.New("InvalidID", "The ID '%s' is not valid", apierr.Clip(id))
 		}
 		out[i] = taggables[k]
 		if _, ok := out[i].get(c, id); !ok {
@@ -159,7 +160,7 @@ func (a *API) createTags(c *action.Call, in *gen.CreateTagsRequest) (*gen.Create
 		old, _ := tables[i].get(c, id)
 		tags := old.Clone()
 		for _, t := range in.Tags {
-			tags[*t.Key] = val(t.Value)
+			tags[*t.Key] = ptr.Val(t.Value)
 		}
 		if userTags(tags) > MaxTags {
 			return nil, apierr.New("TagLimitExceeded", "The maximum number of Tags for a resource has been reached: '%s' may have %d.", id, MaxTags)
@@ -227,7 +228,7 @@ func isReserved(key string) bool {
 
 func refuseReserved(key string) error {
 	if isReserved(key) {
-		return apierr.New("InvalidParameterValue", "Value ( %s ) for parameter key is invalid. Tag keys starting with 'aws:' are reserved for internal use", clip(key))
+		return apierr.New("InvalidParameterValue", "Value ( %s ) for parameter key is invalid. Tag keys starting with 'aws:' are reserved for internal use", apierr.Clip(key))
 	}
 	return nil
 }
@@ -236,10 +237,10 @@ func refuseReserved(key string) error {
 func checkTags(tags []*gen.Tag) error {
 	seen := map[string]bool{}
 	for _, t := range tags {
-		if t == nil || val(t.Key) == "" {
+		if t == nil || ptr.Val(t.Key) == "" {
 			return apierr.New("InvalidTagKey.Malformed", "Tag keys must not be empty.")
 		}
-		key, value := *t.Key, val(t.Value)
+		key, value := *t.Key, ptr.Val(t.Value)
 		if err := refuseReserved(key); err != nil {
 			return err
 		}
@@ -249,7 +250,7 @@ func checkTags(tags []*gen.Tag) error {
 		case utf8.RuneCountInString(value) > maxTagValue:
 			return apierr.New("InvalidParameterValue", "Tag value exceeds the maximum length of %d characters", maxTagValue)
 		case strings.ContainsFunc(key+value, unicode.IsControl) || !utf8.ValidString(key+value):
-			return apierr.New("InvalidParameterValue", "The tag '%s' has characters that tags may not have.", clip(strings.ToValidUTF8(key, "?")))
+			return apierr.New("InvalidParameterValue", "The tag '%s' has characters that tags may not have.", apierr.Clip(strings.ToValidUTF8(key, "?")))
 		case seen[key]:
 			return apierr.New("InvalidParameterValue", "Duplicate tag key '%s' specified.", key)
 		}
@@ -279,7 +280,7 @@ func parseTagSpecs(specs []*gen.TagSpecification, allowed ...string) (map[string
 			return nil, apierr.New("InvalidParameterValue", "Tag specification resource type must have a value")
 		}
 		if !slices.Contains(allowed, *s.ResourceType) {
-			return nil, apierr.New("InvalidParameterValue", "'%s' is not a valid taggable resource type for this operation.", clip(*s.ResourceType))
+			return nil, apierr.New("InvalidParameterValue", "'%s' is not a valid taggable resource type for this operation.", apierr.Clip(*s.ResourceType))
 		}
 		if out[*s.ResourceType] != nil {
 			return nil, apierr.New("InvalidParameterValue", "The same resource type may not be specified more than once in tag specifications")
@@ -295,7 +296,7 @@ func parseTagSpecs(specs []*gen.TagSpecification, allowed ...string) (map[string
 		}
 		tags := model.Tags{}
 		for _, t := range s.Tags {
-			tags[*t.Key] = val(t.Value)
+			tags[*t.Key] = ptr.Val(t.Value)
 		}
 		out[*s.ResourceType] = tags
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/uefivars"
 )
 
@@ -17,7 +18,7 @@ func (a *API) registerUefiData(r *wire.Registry[*action.Call]) {
 
 // uefiData reads what the variables of an image's guests are to begin as.
 func uefiData(c *action.Call, encoded *string, bootMode string) ([]byte, error) {
-	if val(encoded) == "" {
+	if ptr.Val(encoded) == "" {
 		return nil, nil
 	}
 	invalid := func(why string, args ...any) error {

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // defaultVolumeType is what launches make by default.
@@ -77,7 +78,7 @@ func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*
 
 func toVolume(v *model.Volume) *gen.Volume {
 	out := &gen.Volume{
-		Attachments: []*gen.VolumeAttachment{}, AvailabilityZone: &v.Zone, CreateTime: &v.Created, Encrypted: new(v.KMSKey != ""), KmsKeyId: str(v.KMSKey),
+		Attachments: []*gen.VolumeAttachment{}, AvailabilityZone: &v.Zone, CreateTime: &v.Created, Encrypted: new(v.KMSKey != ""), KmsKeyId: ptr.NonZero(v.KMSKey),
 		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: toTags(v.Tags),
 		VolumeType: &v.Type, MultiAttachEnabled: new(false),
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxAttachments is how many volumes and network interfaces an instance has at most, as most
@@ -21,7 +22,7 @@ const maxAttachments = 28
 func (a *API) registerVolumeAttachments(r *wire.Registry[*action.Call]) {
 	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "volume", Mutates: true} }
 	wire.Handle(r, spec("AttachVolume"), a.attachVolume)
-	wire.Check(r, "AttachVolume", func(in *gen.AttachVolumeRequest) error { return checkDevice(val(in.Device)) })
+	wire.Check(r, "AttachVolume", func(in *gen.AttachVolumeRequest) error { return checkDevice(ptr.Val(in.Device)) })
 	wire.Handle(r, spec("DetachVolume"), a.detachVolume)
 }
 
@@ -30,7 +31,7 @@ var deviceNames = regexp.MustCompile(`^(/dev/)?(sd[a-z]|sda1|xvd[a-z]|xvd[b-d][a
 
 func checkDevice(name string) error {
 	if !deviceNames.MatchString(name) {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter device is invalid. %s is not a valid EBS device name.", clip(name), clip(name))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter device is invalid. %s is not a valid EBS device name.", apierr.Clip(name), apierr.Clip(name))
 	}
 	return nil
 }
@@ -133,7 +134,7 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 		return nil, err
 	}
 	notThere := func(what, name string) error {
-		return apierr.New("InvalidAttachment.NotFound", "Volume '%s' is not attached to %s '%s'.", v.ID, what, clip(name))
+		return apierr.New("InvalidAttachment.NotFound", "Volume '%s' is not attached to %s '%s'.", v.ID, what, apierr.Clip(name))
 	}
 	switch {
 	case v.Instance == "" || v.State == model.VolumeDeleting:
@@ -155,5 +156,5 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 	}
 	out := toVolumeAttachment(v)
 	out.State = new(model.Detaching)
-	return out, lifecycle.DetachVolume(c.Tx, v, val(in.Force))
+	return out, lifecycle.DetachVolume(c.Tx, v, ptr.Val(in.Force))
 }

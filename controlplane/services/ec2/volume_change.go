@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // oldVolumeType is what CreateVolume makes by default; launches make gp3.
@@ -25,15 +26,15 @@ func (a *API) registerVolumeChanges(r *wire.Registry[*action.Call]) {
 
 // checkCreateVolume looks at all that a request says by itself.
 func checkCreateVolume(in *gen.CreateVolumeRequest) error {
-	kind := orDefault(in.VolumeType, oldVolumeType)
+	kind := ptr.Or(in.VolumeType, oldVolumeType)
 	switch {
 	case in.Size == nil && in.SnapshotId == nil:
 		return apierr.New("MissingParameter", "The request must contain the parameter size/snapshot")
 	case in.SnapshotId != nil && !ids.Valid(ids.Snapshot, *in.SnapshotId):
 		return snapshotKind.check(*in.SnapshotId)
-	case val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
+	case ptr.Val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
 		return apierr.New("InvalidParameterCombination", "The parameter multiAttachEnabled is not supported for %s volumes.", kind)
-	case val(in.MultiAttachEnabled):
+	case ptr.Val(in.MultiAttachEnabled):
 		return noMultiAttach()
 	case in.OutpostArn != nil:
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Outposts.")
@@ -99,15 +100,15 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 			return nil, err
 		}
 	}
-	zone, err := a.volumeZone(c, val(in.AvailabilityZone))
+	zone, err := a.volumeZone(c, ptr.Val(in.AvailabilityZone))
 	if err != nil {
 		return nil, err
 	}
-	size := orDefault(in.Size, int64(from.sizeGiB))
+	size := ptr.Or(in.Size, int64(from.sizeGiB))
 	if size < int64(from.sizeGiB) {
 		return nil, apierr.New("InvalidParameterValue", "Volume of size %dGB is smaller than snapshot '%s', expect size >= %dGB", size, from.snapshot, from.sizeGiB)
 	}
-	shape, err := shapeOf(orDefault(in.VolumeType, oldVolumeType), size, shapeRequest{in.Iops, in.Throughput})
+	shape, err := shapeOf(ptr.Or(in.VolumeType, oldVolumeType), size, shapeRequest{in.Iops, in.Throughput})
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +122,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err != nil {
 		return nil, err
 	}
-	row := model.Volume{ID: ids.New(ids.Volume), Owned: owner(c), Zone: zone, ImageDigest: from.digest, SnapshotID: from.snapshot, Tags: tags["volume"].Clone()}
+	row := model.Volume{ID: ids.New(ids.Volume), Owned: c.Owner(), Zone: zone, ImageDigest: from.digest, SnapshotID: from.snapshot, Tags: tags["volume"].Clone()}
 	setShape(&row, shape)
 	of := store.Snapshots.Get(c, from.snapshot)
 	k, err := a.under(c, encryptionOf(in.Encrypted, in.KmsKeyId), of, false)
@@ -153,7 +154,7 @@ func (a *API) volumeZone(c *action.Call, name string) (string, error) {
 			}
 		}
 	}
-	return "", apierr.New("InvalidZone.NotFound", "The zone '%s' does not exist.", clip(name))
+	return "", apierr.New("InvalidZone.NotFound", "The zone '%s' does not exist.", apierr.Clip(name))
 }
 
 func (a *API) deleteVolume(c *action.Call, in *gen.DeleteVolumeRequest) (*gen.DeleteVolumeResult, error) {

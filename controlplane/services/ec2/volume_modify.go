@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerVolumeModifications(r *wire.Registry[*action.Call]) {
@@ -21,7 +22,7 @@ func (a *API) registerVolumeModifications(r *wire.Registry[*action.Call]) {
 
 func checkModifyVolume(in *gen.ModifyVolumeRequest) error {
 	switch {
-	case val(in.MultiAttachEnabled):
+	case ptr.Val(in.MultiAttachEnabled):
 		return noMultiAttach()
 	case in.Size == nil && in.VolumeType == nil && in.Iops == nil && in.Throughput == nil && in.MultiAttachEnabled == nil:
 		return apierr.New("MissingParameter", "The request must contain the parameter size, volumeType, iops, throughput or multiAttachEnabled")
@@ -37,7 +38,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if err != nil {
 		return nil, err
 	}
-	size := orDefault(in.Size, int64(v.SizeGiB))
+	size := ptr.Or(in.Size, int64(v.SizeGiB))
 	switch {
 	case v.State != model.VolumeInUse && v.State != model.VolumeAvailable:
 		return nil, apierr.New("IncorrectState", "Volume '%s' is '%s': only one that is 'available' or 'in-use' can be modified.", v.ID, v.State)
@@ -80,7 +81,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 // modifiedShape is a volume's shape with what a request says of it. Rates that the request does
 // not name stay, where the new type has them too.
 func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (model.VolumeShape, error) {
-	kind, rates := orDefault(in.VolumeType, v.Type), shapeRequest{in.Iops, in.Throughput}
+	kind, rates := ptr.Or(in.VolumeType, v.Type), shapeRequest{in.Iops, in.Throughput}
 	if t := volumeTypes[kind]; kind == v.Type || t.required && volumeTypes[v.Type].required {
 		iops, throughput := v.Rates()
 		if t.maxIOPS > 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerRootTasks(r *wire.Registry[*action.Call]) {
@@ -32,7 +33,7 @@ var rootTaskListing = rootTasks.listing("DescribeReplaceRootVolumeTasks",
 	wire.PageLimits{Min: 1, Max: 50})
 
 func checkReplaceRoot(in *gen.CreateReplaceRootVolumeTaskRequest) error {
-	if val(in.SnapshotId) != "" && val(in.ImageId) != "" {
+	if ptr.Val(in.SnapshotId) != "" && ptr.Val(in.ImageId) != "" {
 		return apierr.New("InvalidParameterCombination", "The parameters SnapshotId and ImageId cannot be used together.")
 	}
 	_, err := parseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
@@ -43,7 +44,7 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	if err := checkReplaceRoot(in); err != nil {
 		return nil, err
 	}
-	i, err := require(c, instanceKind, store.Instances, val(in.InstanceId))
+	i, err := require(c, instanceKind, store.Instances, ptr.Val(in.InstanceId))
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +65,8 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 		return nil, err
 	}
 	t := model.RootTask{
-		ID: ids.New(ids.RootTask), Owned: owner(c), Instance: i.ID, Snapshot: val(in.SnapshotId), Image: val(in.ImageId), Old: old.ID,
-		DeleteReplaced: val(in.DeleteReplacedRootVolume), Tags: tags["replace-root-volume-task"].Clone(),
+		ID: ids.New(ids.RootTask), Owned: c.Owner(), Instance: i.ID, Snapshot: ptr.Val(in.SnapshotId), Image: ptr.Val(in.ImageId), Old: old.ID,
+		DeleteReplaced: ptr.Val(in.DeleteReplacedRootVolume), Tags: tags["replace-root-volume-task"].Clone(),
 	}
 	from, err := newRoot(c, i, old, &t)
 	if err != nil {
@@ -178,7 +179,7 @@ func (a *API) describeReplaceRootVolumeTasks(c *action.Call, in *gen.DescribeRep
 func toRootTask(t *model.RootTask) *gen.ReplaceRootVolumeTask {
 	out := &gen.ReplaceRootVolumeTask{
 		ReplaceRootVolumeTaskId: &t.ID, InstanceId: &t.Instance, TaskState: new(string(t.State)), StartTime: new(t.Created.UTC().Format(time.RFC3339)),
-		SnapshotId: str(t.Snapshot), ImageId: str(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: toTags(t.Tags),
+		SnapshotId: ptr.NonZero(t.Snapshot), ImageId: ptr.NonZero(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: toTags(t.Tags),
 	}
 	if !t.Ended.IsZero() {
 		out.CompleteTime = new(t.Ended.UTC().Format(time.RFC3339))

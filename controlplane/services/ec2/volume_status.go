@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerVolumeStatus(r *wire.Registry[*action.Call]) {
@@ -111,7 +112,7 @@ func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
 		out.VolumeStatus.Details = append(out.VolumeStatus.Details, &gen.VolumeStatusDetails{Name: &check.name, Status: &check.status})
 	}
 	if v.Fault != "" {
-		out.Events = append(out.Events, &gen.VolumeStatusEvent{EventType: new(faultEvent), Description: &v.Fault, InstanceId: str(v.Instance)})
+		out.Events = append(out.Events, &gen.VolumeStatusEvent{EventType: new(faultEvent), Description: &v.Fault, InstanceId: ptr.NonZero(v.Instance)})
 	}
 	return out
 }

@@ -3,6 +3,7 @@ package ec2
 import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // volumeType is what EC2 takes of a type of volumes: EC2 API reference, CreateVolume.
@@ -84,9 +85,9 @@ func shapeOf(kind string, sizeGiB int64, in shapeRequest) (model.VolumeShape, er
 	if err := checkRates(kind, in); err != nil {
 		return model.VolumeShape{}, err
 	}
-	s := model.VolumeShape{Type: kind, SizeGiB: int(sizeGiB), IOPS: int(val(in.iops)), ThroughputMiB: int(val(in.throughput))}
+	s := model.VolumeShape{Type: kind, SizeGiB: int(sizeGiB), IOPS: int(ptr.Val(in.iops)), ThroughputMiB: int(ptr.Val(in.throughput))}
 	if volumeTypes[kind].throughput { // gp3 has a base of both
-		s.IOPS, s.ThroughputMiB = int(orDefault(in.iops, model.GP3IOPS)), int(orDefault(in.throughput, model.GP3ThroughputMiB))
+		s.IOPS, s.ThroughputMiB = int(ptr.Or(in.iops, model.GP3IOPS)), int(ptr.Or(in.throughput, model.GP3ThroughputMiB))
 	}
 	return s, checkShape(s)
 }

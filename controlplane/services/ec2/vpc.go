@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 var vpcListing = &listing[*model.VPC]{
@@ -90,12 +91,12 @@ func toVPC(v *model.VPC) *gen.Vpc {
 }
 
 func (a *API) describeVpcAttribute(c *action.Call, in *gen.DescribeVpcAttributeRequest) (*gen.DescribeVpcAttributeResult, error) {
-	v, err := getVPC(c, val(in.VpcId))
+	v, err := getVPC(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
 	out := &gen.DescribeVpcAttributeResult{VpcId: &v.ID}
-	switch val(in.Attribute) {
+	switch ptr.Val(in.Attribute) {
 	case "enableDnsSupport":
 		out.EnableDnsSupport = &gen.AttributeBooleanValue{Value: &v.DNSSupport}
 	case "enableDnsHostnames":
@@ -103,7 +104,7 @@ func (a *API) describeVpcAttribute(c *action.Call, in *gen.DescribeVpcAttributeR
 	case "enableNetworkAddressUsageMetrics":
 		out.EnableNetworkAddressUsageMetrics = &gen.AttributeBooleanValue{Value: &v.AddressUsage}
 	default:
-		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", clip(val(in.Attribute)))
+		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", apierr.Clip(ptr.Val(in.Attribute)))
 	}
 	return out, nil
 }

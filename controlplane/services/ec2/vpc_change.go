@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
@@ -24,7 +25,7 @@ func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateDefaultVpc", Resource: "vpc", Mutates: true}, a.createDefaultVpc)
 	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6"}, a.createDefaultSubnet)
 	wire.Check(r, "CreateDefaultSubnet", func(in *gen.CreateDefaultSubnetRequest) error {
-		if val(in.Ipv6Native) {
+		if ptr.Val(in.Ipv6Native) {
 			return refuseIPv6("Ipv6Native")
 		}
 		return nil
@@ -33,7 +34,7 @@ func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
 
 func checkCreateVpc(in *gen.CreateVpcRequest) error {
 	switch {
-	case val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
+	case ptr.Val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
 		return refuseIPv6("An IPv6 CIDR block")
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return noIPAM()
@@ -69,8 +70,8 @@ func (a *API) createVpc(c *action.Call, in *gen.CreateVpcRequest) (*gen.CreateVp
 	if err != nil {
 		return nil, err
 	}
-	n := accountNetwork{tx: c.Tx, owner: owner(c)}
-	if err := n.makeVPC(block, orDefault(in.InstanceTenancy, tenancyDefault), tags["vpc"]); err != nil {
+	n := accountNetwork{tx: c.Tx, owner: c.Owner()}
+	if err := n.makeVPC(block, ptr.Or(in.InstanceTenancy, tenancyDefault), tags["vpc"]); err != nil {
 		return nil, err
 	}
 	for _, step := range []func() error{n.makeMainTable, n.makeGroup, n.makeACL} {
@@ -178,7 +179,7 @@ func (a *API) modifyVpcTenancy(c *action.Call, in *gen.ModifyVpcTenancyRequest) 
 	}
 	next := *v
 	if *in.InstanceTenancy != tenancyDefault {
-		return nil, apierr.New("UnsupportedTenancy", "The tenancy value %s is not supported: a VPC can only be changed to default.", clip(*in.InstanceTenancy))
+		return nil, apierr.New("UnsupportedTenancy", "The tenancy value %s is not supported: a VPC can only be changed to default.", apierr.Clip(*in.InstanceTenancy))
 	}
 	next.Tenancy = *in.InstanceTenancy
 	return &gen.ModifyVpcTenancyResult{ReturnValue: new(true)}, store.VPCs.Put(c.Tx, &next)
@@ -186,7 +187,7 @@ func (a *API) modifyVpcTenancy(c *action.Call, in *gen.ModifyVpcTenancyRequest) 
 
 func (a *API) associateVpcCidrBlock(c *action.Call, in *gen.AssociateVpcCidrBlockRequest) (*gen.AssociateVpcCidrBlockResult, error) {
 	switch {
-	case val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
+	case ptr.Val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
 		return nil, refuseIPv6("An IPv6 CIDR block")
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return nil, noIPAM()
@@ -259,7 +260,7 @@ func (a *API) disassociateVpcCidrBlock(c *action.Call, in *gen.DisassociateVpcCi
 		})
 		return &gen.DisassociateVpcCidrBlockResult{VpcId: &v.ID, CidrBlockAssociation: toBlock(gone, "disassociating")}, err
 	}
-	return nil, apierr.New("InvalidVpcCidrBlockAssociationID.NotFound", "The vpc CIDR block with association ID %s does not exist", clip(id))
+	return nil, apierr.New("InvalidVpcCidrBlockAssociationID.NotFound", "The vpc CIDR block with association ID %s does not exist", apierr.Clip(id))
 }
 
 func toBlock(b model.CIDRBlock, state string) *gen.VpcCidrBlockAssociation {
@@ -276,7 +277,7 @@ func (a *API) createDefaultVpc(c *action.Call, _ *gen.CreateDefaultVpcRequest) (
 	if err := a.within(c, quotaGateways, count(ownedRows(store.InternetGateways)(c), nil), 1); err != nil {
 		return nil, err
 	}
-	n := accountNetwork{tx: c.Tx, owner: owner(c)}
+	n := accountNetwork{tx: c.Tx, owner: c.Owner()}
 	if err := n.makeDefault(); err != nil {
 		return nil, err
 	}
@@ -310,7 +311,7 @@ func (a *API) createDefaultSubnet(c *action.Call, in *gen.CreateDefaultSubnetReq
 	if _, ok := freeBlock(v.CIDR, defaultSubnetBits, taken); !ok {
 		return nil, apierr.New("InsufficientCidrBlocks", "There is no free /%d block in %s of the default VPC '%s'.", defaultSubnetBits, v.CIDR, v.ID)
 	}
-	n := accountNetwork{tx: c.Tx, owner: owner(c), vpc: v}
+	n := accountNetwork{tx: c.Tx, owner: c.Owner(), vpc: v}
 	if err := n.ensureSubnet(zone); err != nil {
 		return nil, err
 	}

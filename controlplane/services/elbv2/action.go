@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func invalidAction(format string, args ...any) error {
@@ -23,7 +24,7 @@ func actionsOf(c *action.Call, b *model.LoadBalancer, in []*elb.Action) ([]model
 	if len(in) != 1 {
 		return nil, invalidAction("You must specify one action, which forwards, redirects or answers: there are %d", len(in))
 	}
-	x, a := in[0], model.ListenerAction{Type: *in[0].Type, Order: int(val(in[0].Order))}
+	x, a := in[0], model.ListenerAction{Type: *in[0].Type, Order: int(ptr.Val(in[0].Order))}
 	var err error
 	switch {
 	case a.Type == "forward":
@@ -37,7 +38,7 @@ func actionsOf(c *action.Call, b *model.LoadBalancer, in []*elb.Action) ([]model
 	case a.Type == "redirect", a.Type == "fixed-response":
 		return nil, invalidAction("A configuration must be specified for an action of type '%s'", a.Type)
 	default:
-		return nil, invalidAction("Action type '%s' is not supported", clip(a.Type))
+		return nil, invalidAction("Action type '%s' is not supported", apierr.Clip(a.Type))
 	}
 	return []model.ListenerAction{a}, err
 }
@@ -48,9 +49,9 @@ func forward(c *action.Call, b *model.LoadBalancer, x *elb.Action) (out []model.
 		if x.TargetGroupArn == nil {
 			return nil, 0, invalidAction("A target group ARN must be specified for an action of type 'forward'")
 		}
-		f = &elb.ForwardActionConfig{TargetGroups: []*elb.TargetGroupTuple{{TargetGroupArn: x.TargetGroupArn}}, TargetGroupStickinessConfig: val(f).TargetGroupStickinessConfig}
+		f = &elb.ForwardActionConfig{TargetGroups: []*elb.TargetGroupTuple{{TargetGroupArn: x.TargetGroupArn}}, TargetGroupStickinessConfig: ptr.Val(f).TargetGroupStickinessConfig}
 	}
-	if x.TargetGroupArn != nil && (len(f.TargetGroups) != 1 || val(f.TargetGroups[0].TargetGroupArn) != *x.TargetGroupArn) {
+	if x.TargetGroupArn != nil && (len(f.TargetGroups) != 1 || ptr.Val(f.TargetGroups[0].TargetGroupArn) != *x.TargetGroupArn) {
 		return nil, 0, invalidAction("The target group ARN and the forward configuration name different target groups")
 	}
 	most := 5
@@ -61,7 +62,7 @@ func forward(c *action.Call, b *model.LoadBalancer, x *elb.Action) (out []model.
 		return nil, 0, apierr.New("TooManyTargetGroups", "An action of a listener of this load balancer can forward to %d target groups at most", most)
 	}
 	for _, t := range f.TargetGroups {
-		g, err := findGroup(c, val(t.TargetGroupArn))
+		g, err := findGroup(c, ptr.Val(t.TargetGroupArn))
 		if err != nil {
 			return nil, 0, err
 		}
@@ -83,8 +84,8 @@ func forward(c *action.Call, b *model.LoadBalancer, x *elb.Action) (out []model.
 		}
 		out = append(out, w)
 	}
-	if s := f.TargetGroupStickinessConfig; s != nil && val(s.Enabled) {
-		if sticky = int(val(s.DurationSeconds)); sticky < 1 || sticky > 604800 {
+	if s := f.TargetGroupStickinessConfig; s != nil && ptr.Val(s.Enabled) {
+		if sticky = int(ptr.Val(s.DurationSeconds)); sticky < 1 || sticky > 604800 {
 			return nil, 0, invalid("The stickiness duration '%d' must be between 1 and 604800 seconds", sticky)
 		}
 	}
@@ -98,12 +99,12 @@ var (
 
 func redirect(x *elb.RedirectActionConfig) (model.Redirect, error) {
 	r := model.Redirect{
-		Protocol: cmp.Or(val(x.Protocol), "#{protocol}"), Host: cmp.Or(val(x.Host), "#{host}"), Port: cmp.Or(val(x.Port), "#{port}"), Path: cmp.Or(val(x.Path), "/#{path}"), Query: "#{query}", Status: 302,
+		Protocol: cmp.Or(ptr.Val(x.Protocol), "#{protocol}"), Host: cmp.Or(ptr.Val(x.Host), "#{host}"), Port: cmp.Or(ptr.Val(x.Port), "#{port}"), Path: cmp.Or(ptr.Val(x.Path), "/#{path}"), Query: "#{query}", Status: 302,
 	}
 	if x.Query != nil {
 		r.Query = *x.Query // which may be empty
 	}
-	if val(x.StatusCode) == "HTTP_301" {
+	if ptr.Val(x.StatusCode) == "HTTP_301" {
 		r.Status = 301
 	}
 	printable := func(s string) bool {
@@ -111,15 +112,15 @@ func redirect(x *elb.RedirectActionConfig) (model.Redirect, error) {
 	}
 	switch port, _ := strconv.Atoi(r.Port); {
 	case !slices.Contains([]string{"HTTP", "HTTPS", "#{protocol}"}, r.Protocol):
-		return r, invalidAction("The redirect protocol '%s' must be HTTP, HTTPS or #{protocol}", clip(r.Protocol))
+		return r, invalidAction("The redirect protocol '%s' must be HTTP, HTTPS or #{protocol}", apierr.Clip(r.Protocol))
 	case !portForm.MatchString(r.Port) || port > 65535 || r.Port[0] != '#' && port == 0:
-		return r, invalidAction("The redirect port '%s' must be a number between 1 and 65535, or #{port}", clip(r.Port))
+		return r, invalidAction("The redirect port '%s' must be a number between 1 and 65535, or #{port}", apierr.Clip(r.Port))
 	case !hostForm.MatchString(r.Host) || len(r.Host) > 128:
-		return r, invalidAction("The redirect host '%s' is not valid", clip(r.Host))
+		return r, invalidAction("The redirect host '%s' is not valid", apierr.Clip(r.Host))
 	case !strings.HasPrefix(r.Path, "/") || !printable(r.Path):
-		return r, invalidAction("The redirect path '%s' must begin with '/', and have at most 128 printable characters", clip(r.Path))
+		return r, invalidAction("The redirect path '%s' must begin with '/', and have at most 128 printable characters", apierr.Clip(r.Path))
 	case !printable(r.Query):
-		return r, invalidAction("The redirect query '%s' must have at most 128 printable characters", clip(r.Query))
+		return r, invalidAction("The redirect query '%s' must have at most 128 printable characters", apierr.Clip(r.Query))
 	case r.Protocol == "#{protocol}" && r.Host == "#{host}" && r.Port == "#{port}" && r.Path == "/#{path}" && r.Query == "#{query}":
 		return r, invalidAction("The redirect must change the protocol, host, port or path: it would never end")
 	}
@@ -127,16 +128,16 @@ func redirect(x *elb.RedirectActionConfig) (model.Redirect, error) {
 }
 
 func fixedResponse(x *elb.FixedResponseActionConfig) (model.FixedResponse, error) {
-	code := val(x.StatusCode)
+	code := ptr.Val(x.StatusCode)
 	status, err := strconv.Atoi(code)
-	f := model.FixedResponse{Status: status, Type: val(x.ContentType), Body: val(x.MessageBody)}
+	f := model.FixedResponse{Status: status, Type: ptr.Val(x.ContentType), Body: ptr.Val(x.MessageBody)}
 	switch {
 	case err != nil || len(code) != 3 || !slices.Contains([]byte("245"), code[0]):
-		return f, invalidAction("The status code '%s' must be 2XX, 4XX or 5XX", clip(code))
+		return f, invalidAction("The status code '%s' must be 2XX, 4XX or 5XX", apierr.Clip(code))
 	case len(f.Body) > 1024:
 		return f, invalidAction("The message body has %d bytes. At most 1024 are possible", len(f.Body))
 	case f.Type != "" && !slices.Contains([]string{"text/plain", "text/css", "text/html", "application/javascript", "application/json"}, f.Type):
-		return f, invalidAction("The content type '%s' is not supported", clip(f.Type))
+		return f, invalidAction("The content type '%s' is not supported", apierr.Clip(f.Type))
 	}
 	return f, nil
 }
@@ -166,7 +167,7 @@ func toActions(all []model.ListenerAction) []*elb.Action {
 			x.RedirectConfig = &elb.RedirectActionConfig{Protocol: &r.Protocol, Host: &r.Host, Port: &r.Port, Path: &r.Path, Query: &r.Query, StatusCode: new("HTTP_" + strconv.Itoa(r.Status))}
 		case "fixed-response":
 			f := a.Fixed
-			x.FixedResponseConfig = &elb.FixedResponseActionConfig{StatusCode: new(strconv.Itoa(f.Status)), ContentType: text(f.Type), MessageBody: text(f.Body)}
+			x.FixedResponseConfig = &elb.FixedResponseActionConfig{StatusCode: new(strconv.Itoa(f.Status)), ContentType: ptr.NonZero(f.Type), MessageBody: ptr.NonZero(f.Body)}
 		}
 		out = append(out, x)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
 )
 
 // attribute is a setting by name and value. check says what is wrong with a value, in words that follow it.
@@ -153,10 +154,10 @@ func groupAttributes(g *model.TargetGroup) map[string]attribute {
 func set(known map[string]attribute, what string, have map[string]string, key, value string) (map[string]string, error) {
 	a, ok := known[key]
 	if !ok {
-		return nil, invalid("%s attribute key '%s' is not recognized", what, clip(key))
+		return nil, invalid("%s attribute key '%s' is not recognized", what, apierr.Clip(key))
 	}
 	if why := a.check(value); why != "" {
-		return nil, invalid("%s attribute value '%s' of '%s' %s", what, clip(value), key, why)
+		return nil, invalid("%s attribute value '%s' of '%s' %s", what, apierr.Clip(value), key, why)
 	}
 	out := maps.Clone(have)
 	if out == nil {

@@ -8,6 +8,7 @@ import (
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxCertificates = 25 // of a listener, besides its default one
@@ -24,7 +25,7 @@ func checkCertificate(c *action.Call, id string) error {
 	if x := store.Certificates.Get(c, id); x != nil && x.OwnedBy(c.Account, c.Region) {
 		return nil
 	}
-	return apierr.New("CertificateNotFound", "Certificate '%s' not found", clip(id))
+	return apierr.New("CertificateNotFound", "Certificate '%s' not found", apierr.Clip(id))
 }
 
 func describeListenerCertificates(c *action.Call, in *elb.DescribeListenerCertificatesInput) (*elb.DescribeListenerCertificatesOutput, error) {
@@ -50,7 +51,7 @@ func addListenerCertificates(c *action.Call, in *elb.AddListenerCertificatesInpu
 	next, out := *l, &elb.AddListenerCertificatesOutput{Certificates: []*elb.Certificate{}}
 	next.Certificates = slices.Clone(l.Certificates)
 	for _, x := range in.Certificates {
-		id := val(x.CertificateArn)
+		id := ptr.Val(x.CertificateArn)
 		if err := checkCertificate(c, id); err != nil {
 			return nil, err
 		}
@@ -73,7 +74,7 @@ func removeListenerCertificates(c *action.Call, in *elb.RemoveListenerCertificat
 	next := *l
 	next.Certificates = slices.Clone(l.Certificates)
 	for _, x := range in.Certificates {
-		id := val(x.CertificateArn)
+		id := ptr.Val(x.CertificateArn)
 		if len(next.Certificates) > 0 && id == next.Certificates[0] {
 			return nil, apierr.New("OperationNotPermitted", "Default certificate '%s' cannot be removed", id)
 		}

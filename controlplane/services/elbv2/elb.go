@@ -11,7 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -46,32 +45,6 @@ func invalid(format string, args ...any) error { return apierr.New("ValidationEr
 // notFound is how ELB says that something is not there.
 func notFound(code, what string) error { return apierr.New(code, "%s not found", what) }
 
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// text is an optional value of an answer.
-func text(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 200 {
-		return string(r[:200]) + "..."
-	}
-	return s
-}
-
-func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
-
 // digits are the last part of an ARN.
 func digits() string {
 	var b [8]byte
@@ -80,7 +53,7 @@ func digits() string {
 }
 
 func arn(c *action.Call, rest string) string {
-	return "arn:aws:elasticloadbalancing:" + c.Region + ":" + c.Account + ":" + rest
+	return c.ARN("elasticloadbalancing", rest)
 }
 
 // within returns the ARN of something that belongs to another: a listener's, or a rule's.
@@ -94,11 +67,11 @@ var nameForm = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$`)
 func checkName(what, name string) error {
 	switch {
 	case len(name) > 32:
-		return invalid("%s name '%s' cannot be longer than '32' characters", what, clip(name))
+		return invalid("%s name '%s' cannot be longer than '32' characters", what, apierr.Clip(name))
 	case strings.Trim(name, "-") != name:
-		return invalid("%s name '%s' cannot begin or end with a dash", what, clip(name))
+		return invalid("%s name '%s' cannot begin or end with a dash", what, apierr.Clip(name))
 	case !nameForm.MatchString(name):
-		return invalid("%s name '%s' can only contain characters that are alphanumeric characters and hyphens(-)", what, clip(name))
+		return invalid("%s name '%s' can only contain characters that are alphanumeric characters and hyphens(-)", what, apierr.Clip(name))
 	}
 	return nil
 }

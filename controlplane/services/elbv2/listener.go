@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxListeners = 50 // of a load balancer
@@ -31,7 +32,7 @@ func findListener(c *action.Call, id string) (*model.Listener, error) {
 		return l, nil
 	}
 	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener/") {
-		return nil, invalid("'%s' is not a valid listener ARN", clip(id))
+		return nil, invalid("'%s' is not a valid listener ARN", apierr.Clip(id))
 	}
 	return nil, notFound("ListenerNotFound", "One or more listeners")
 }
@@ -110,21 +111,21 @@ func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) er
 	}
 	if in.SslPolicy != nil {
 		if balancing.TLSPolicies[*in.SslPolicy] == nil {
-			return apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", clip(*in.SslPolicy))
+			return apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", apierr.Clip(*in.SslPolicy))
 		}
 		l.Policy = *in.SslPolicy
 	}
 	l.Policy = cmp.Or(l.Policy, balancing.DefaultPolicy)
 	for _, l.ALPN = range in.AlpnPolicy {
 		if !slices.Contains([]string{"HTTP1Only", "HTTP2Only", "HTTP2Optional", "HTTP2Preferred", "None"}, l.ALPN) {
-			return apierr.New("ALPNPolicyNotFound", "ALPN policy '%s' not found", clip(l.ALPN))
+			return apierr.New("ALPNPolicyNotFound", "ALPN policy '%s' not found", apierr.Clip(l.ALPN))
 		}
 	}
 	if len(in.Certificates) > 1 {
 		return invalid("Only one default certificate can be specified. Use AddListenerCertificates for others")
 	}
 	if len(in.Certificates) == 1 {
-		id := val(in.Certificates[0].CertificateArn)
+		id := ptr.Val(in.Certificates[0].CertificateArn)
 		if err := checkCertificate(c, id); err != nil {
 			return err
 		}
@@ -169,7 +170,7 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 
 func toListener(l *model.Listener) *elb.Listener {
 	out := &elb.Listener{
-		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: text(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
+		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: ptr.NonZero(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
 	}
 	if len(l.Certificates) > 0 {
 		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
@@ -240,7 +241,7 @@ func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRe
 	}
 	next := *l
 	for _, a := range in.Attributes {
-		if next.Attributes, err = set(listenerAttributes(l), "Listener", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+		if next.Attributes, err = set(listenerAttributes(l), "Listener", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
 			return nil, err
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxBalancers = 50 // of an account in a region
@@ -36,16 +37,16 @@ func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 		return b, nil
 	}
 	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":loadbalancer/") {
-		return nil, invalid("'%s' is not a valid load balancer ARN", clip(id))
+		return nil, invalid("'%s' is not a valid load balancer ARN", apierr.Clip(id))
 	}
-	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", clip(id))
+	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", apierr.Clip(id))
 }
 
 func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
 	if !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
-	b := &model.LoadBalancer{Owned: owner(c), Name: *in.Name, Type: cmp.Or(val(in.Type), model.BalancerApplication), Internal: val(in.Scheme) == "internal", Created: c.Now()}
+	b := &model.LoadBalancer{Owned: c.Owner(), Name: *in.Name, Type: cmp.Or(ptr.Val(in.Type), model.BalancerApplication), Internal: ptr.Val(in.Scheme) == "internal", Created: c.Now()}
 	if err := checkName("Load balancer", b.Name); err != nil {
 		return nil, err
 	}
@@ -54,7 +55,7 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		return nil, invalid("Load balancer type '%s' is not supported. Use 'application' or 'network'", b.Type)
 	case strings.HasPrefix(b.Name, "internal-"):
 		return nil, invalid("Load balancer name '%s' cannot begin with 'internal-'", b.Name)
-	case val(in.IpAddressType) != "" && *in.IpAddressType != "ipv4":
+	case ptr.Val(in.IpAddressType) != "" && *in.IpAddressType != "ipv4":
 		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
 	case in.CustomerOwnedIpv4Pool != nil:
 		return nil, invalid("Customer-owned address pools are not supported")
@@ -101,11 +102,11 @@ func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []stri
 	var out []model.BalancerSubnet
 	vpc := ""
 	for _, m := range mapped {
-		s := store.Subnets.Get(c, val(m.SubnetId))
+		s := store.Subnets.Get(c, ptr.Val(m.SubnetId))
 		if s == nil || !s.OwnedBy(c.Account, c.Region) {
-			return nil, apierr.New("SubnetNotFound", "The subnet ID '%s' is not valid", clip(val(m.SubnetId)))
+			return nil, apierr.New("SubnetNotFound", "The subnet ID '%s' is not valid", apierr.Clip(ptr.Val(m.SubnetId)))
 		}
-		x := model.BalancerSubnet{Subnet: s.ID, Zone: s.Zone, Allocation: val(m.AllocationId)}
+		x := model.BalancerSubnet{Subnet: s.ID, Zone: s.Zone, Allocation: ptr.Val(m.AllocationId)}
 		if slices.ContainsFunc(out, func(o model.BalancerSubnet) bool { return o.Zone == x.Zone }) {
 			return nil, apierr.New("InvalidConfigurationRequest", "A load balancer cannot be attached to multiple subnets in the same Availability Zone")
 		}
@@ -149,13 +150,13 @@ func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb
 	if m.AllocationId != nil {
 		e := store.ElasticIPs.Get(c, *m.AllocationId)
 		if e == nil || !e.OwnedBy(c.Account, c.Region) {
-			return apierr.New("AllocationIdNotFound", "The allocation ID '%s' is not valid", clip(*m.AllocationId))
+			return apierr.New("AllocationIdNotFound", "The allocation ID '%s' is not valid", apierr.Clip(*m.AllocationId))
 		}
 	}
 	if m.PrivateIPv4Address != nil {
 		a, err := netip.ParseAddr(*m.PrivateIPv4Address)
 		if err != nil || !s.CIDR.Contains(a) {
-			return invalid("The address '%s' is not in the subnet '%s'", clip(*m.PrivateIPv4Address), s.ID)
+			return invalid("The address '%s' is not in the subnet '%s'", apierr.Clip(*m.PrivateIPv4Address), s.ID)
 		}
 		x.Address = a
 	}
@@ -174,7 +175,7 @@ func securityGroups(c *action.Call, b *model.LoadBalancer, wanted []string) ([]s
 		g := store.SecurityGroups.Get(c, id)
 		switch {
 		case g == nil || !g.OwnedBy(c.Account, c.Region):
-			return nil, apierr.New("InvalidSecurityGroup", "The security group '%s' does not exist", clip(id))
+			return nil, apierr.New("InvalidSecurityGroup", "The security group '%s' does not exist", apierr.Clip(id))
 		case g.VPC != b.VPC:
 			return nil, apierr.New("InvalidSecurityGroup", "The security group '%s' does not belong to VPC '%s'", id, b.VPC)
 		case !slices.Contains(out, id):
@@ -201,7 +202,7 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 		for _, name := range in.Names {
 			b := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, name))
 			if b == nil {
-				return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", clip(name))
+				return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", apierr.Clip(name))
 			}
 			out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
 		}
@@ -224,7 +225,7 @@ func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
 	state, reason := balancing.StateOf(r, b)
 	out := &elb.LoadBalancer{
 		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
-		State: &elb.LoadBalancerState{Code: &state, Reason: text(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
+		State: &elb.LoadBalancerState{Code: &state, Reason: ptr.NonZero(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
 	}
 	return out
 }
@@ -243,7 +244,7 @@ func zones(b *model.LoadBalancer) (out []*elb.AvailabilityZone) {
 	for _, s := range b.Subnets {
 		z := &elb.AvailabilityZone{ZoneName: &s.Zone, SubnetId: &s.Subnet, LoadBalancerAddresses: []*elb.LoadBalancerAddress{}}
 		if s.Allocation != "" || s.Address.IsValid() {
-			x := &elb.LoadBalancerAddress{AllocationId: text(s.Allocation)}
+			x := &elb.LoadBalancerAddress{AllocationId: ptr.NonZero(s.Allocation)}
 			if s.Address.IsValid() {
 				x.PrivateIPv4Address = new(s.Address.String())
 			}
@@ -301,7 +302,7 @@ func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttribut
 	}
 	next := *b
 	for _, a := range in.Attributes {
-		if next.Attributes, err = set(balancerAttributes[b.Type], "Load balancer", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+		if next.Attributes, err = set(balancerAttributes[b.Type], "Load balancer", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
 			return nil, err
 		}
 	}

@@ -26,7 +26,7 @@ func describeSSLPolicies(_ *action.Call, in *elb.DescribeSSLPoliciesInput) (*elb
 	for _, name := range names {
 		p := balancing.TLSPolicies[name]
 		if p == nil {
-			return nil, apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", clip(name))
+			return nil, apierr.New("SSLPolicyNotFound", "SSL policy '%s' not found", apierr.Clip(name))
 		}
 		x := &elb.SslPolicy{Name: &name, SslProtocols: p.Protocols, SupportedLoadBalancerTypes: []string{"application", "network"}}
 		for k, c := range p.Ciphers {

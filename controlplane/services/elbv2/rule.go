@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -55,7 +56,7 @@ func findRule(c *action.Call, id string) (*model.ListenerRule, error) {
 		return nil, apierr.New("OperationNotPermitted", "Default rule '%s' cannot be modified or deleted: change its listener", id)
 	}
 	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener-rule/") {
-		return nil, invalid("'%s' is not a valid listener rule ARN", clip(id))
+		return nil, invalid("'%s' is not a valid listener rule ARN", apierr.Clip(id))
 	}
 	return nil, notFound("RuleNotFound", "One or more rules")
 }
@@ -122,7 +123,7 @@ func conditionsOf(in []*elb.RuleCondition) ([]model.RuleCondition, error) {
 			return nil, err
 		}
 		if n := len(r.Values) + len(r.Query); n == 0 {
-			return nil, invalid("A condition value must be specified for field '%s'", clip(r.Field))
+			return nil, invalid("A condition value must be specified for field '%s'", apierr.Clip(r.Field))
 		}
 		if slices.ContainsFunc(out, func(o model.RuleCondition) bool {
 			return o.Field == r.Field && r.Field != "http-header" && r.Field != "query-string"
@@ -142,58 +143,58 @@ func conditionsOf(in []*elb.RuleCondition) ([]model.RuleCondition, error) {
 }
 
 func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
-	r := model.RuleCondition{Field: val(x.Field)}
+	r := model.RuleCondition{Field: ptr.Val(x.Field)}
 	plain := func(config []string, form *regexp.Regexp) error {
 		if r.Values = config; len(r.Values) == 0 {
 			r.Values = x.Values
 		}
 		for _, v := range r.Values {
 			if !form.MatchString(v) {
-				return invalid("The condition value '%s' of field '%s' is not valid", clip(v), r.Field)
+				return invalid("The condition value '%s' of field '%s' is not valid", apierr.Clip(v), r.Field)
 			}
 		}
 		return nil
 	}
 	switch r.Field {
 	case "host-header":
-		return r, plain(val(x.HostHeaderConfig).Values, hostPattern)
+		return r, plain(ptr.Val(x.HostHeaderConfig).Values, hostPattern)
 	case "path-pattern":
-		return r, plain(val(x.PathPatternConfig).Values, patternForm)
+		return r, plain(ptr.Val(x.PathPatternConfig).Values, patternForm)
 	case "http-request-method":
-		return r, plain(val(x.HttpRequestMethodConfig).Values, methodForm)
+		return r, plain(ptr.Val(x.HttpRequestMethodConfig).Values, methodForm)
 	case "http-header":
-		r.Header = val(val(x.HttpHeaderConfig).HttpHeaderName)
+		r.Header = ptr.Val(ptr.Val(x.HttpHeaderConfig).HttpHeaderName)
 		if !headerForm.MatchString(r.Header) {
-			return r, invalid("The header name '%s' is not valid", clip(r.Header))
+			return r, invalid("The header name '%s' is not valid", apierr.Clip(r.Header))
 		}
-		r.Values = val(x.HttpHeaderConfig).Values
+		r.Values = ptr.Val(x.HttpHeaderConfig).Values
 		for _, v := range r.Values {
 			if len(v) == 0 || len(v) > 128 || strings.ContainsFunc(v, func(c rune) bool { return c < ' ' || c > '~' }) {
-				return r, invalid("The condition value '%s' of field '%s' is not valid", clip(v), r.Field)
+				return r, invalid("The condition value '%s' of field '%s' is not valid", apierr.Clip(v), r.Field)
 			}
 		}
 		return r, nil
 	case "source-ip":
-		if err := plain(val(x.SourceIpConfig).Values, regexp.MustCompile(`^[0-9a-fA-F.:/]+$`)); err != nil {
+		if err := plain(ptr.Val(x.SourceIpConfig).Values, regexp.MustCompile(`^[0-9a-fA-F.:/]+$`)); err != nil {
 			return r, err
 		}
 		for _, v := range r.Values {
 			if p, err := netip.ParsePrefix(v); err != nil || p.Masked() != p {
-				return r, invalid("The condition value '%s' of field 'source-ip' must be a CIDR block", clip(v))
+				return r, invalid("The condition value '%s' of field 'source-ip' must be a CIDR block", apierr.Clip(v))
 			}
 		}
 		return r, nil
 	case "query-string":
-		for _, p := range val(x.QueryStringConfig).Values {
-			q := model.QueryPair{Key: val(p.Key), Value: val(p.Value)}
+		for _, p := range ptr.Val(x.QueryStringConfig).Values {
+			q := model.QueryPair{Key: ptr.Val(p.Key), Value: ptr.Val(p.Value)}
 			if q.Value == "" || len(q.Value) > 128 || len(q.Key) > 128 || strings.ContainsFunc(q.Key+q.Value, func(c rune) bool { return c < ' ' || c > '~' }) {
-				return r, invalid("The query string condition '%s' is not valid", clip(q.Key+"="+q.Value))
+				return r, invalid("The query string condition '%s' is not valid", apierr.Clip(q.Key+"="+q.Value))
 			}
 			r.Query = append(r.Query, q)
 		}
 		return r, nil
 	}
-	return r, invalid("Condition field '%s' must be one of '[path-pattern, host-header, http-header, http-request-method, query-string, source-ip]'", clip(r.Field))
+	return r, invalid("Condition field '%s' must be one of '[path-pattern, host-header, http-header, http-request-method, query-string, source-ip]'", apierr.Clip(r.Field))
 }
 
 func toConditions(all []model.RuleCondition) []*elb.RuleCondition {
@@ -214,7 +215,7 @@ func toConditions(all []model.RuleCondition) []*elb.RuleCondition {
 		case "query-string":
 			x.QueryStringConfig = &elb.QueryStringConditionConfig{}
 			for _, q := range r.Query {
-				x.QueryStringConfig.Values = append(x.QueryStringConfig.Values, &elb.QueryStringKeyValuePair{Key: text(q.Key), Value: &q.Value})
+				x.QueryStringConfig.Values = append(x.QueryStringConfig.Values, &elb.QueryStringKeyValuePair{Key: ptr.NonZero(q.Key), Value: &q.Value})
 			}
 		}
 		out = append(out, x)
@@ -304,12 +305,12 @@ func deleteRule(c *action.Call, in *elb.DeleteRuleInput) (*elb.DeleteRuleOutput,
 func setRulePriorities(c *action.Call, in *elb.SetRulePrioritiesInput) (*elb.SetRulePrioritiesOutput, error) {
 	var changed []*model.ListenerRule
 	for _, p := range in.RulePriorities {
-		r, err := findRule(c, val(p.RuleArn))
+		r, err := findRule(c, ptr.Val(p.RuleArn))
 		if err != nil {
 			return nil, err
 		}
 		next := *r
-		if next.Priority = int(val(p.Priority)); next.Priority < 1 || next.Priority > maxPriority {
+		if next.Priority = int(ptr.Val(p.Priority)); next.Priority < 1 || next.Priority > maxPriority {
 			return nil, invalid("The priority '%d' must be between 1 and %d", next.Priority, maxPriority)
 		}
 		if err := store.ListenerRules.Put(c.Tx, &next); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxTags = 50
@@ -25,14 +26,14 @@ func registerTags(r *wire.Registry[*action.Call]) {
 func withTags(have model.Tags, more []*elb.Tag) (model.Tags, error) {
 	out, seen := have.Clone(), map[string]bool{}
 	for _, t := range more {
-		key, value := val(t.Key), val(t.Value)
+		key, value := ptr.Val(t.Key), ptr.Val(t.Value)
 		switch {
 		case seen[key]:
-			return nil, apierr.New("DuplicateTagKeys", "Tag keys must be unique: '%s' is there twice", clip(key))
+			return nil, apierr.New("DuplicateTagKeys", "Tag keys must be unique: '%s' is there twice", apierr.Clip(key))
 		case strings.HasPrefix(strings.ToLower(key), "aws:"):
-			return nil, invalid("Tag keys beginning with 'aws:' are reserved: '%s'", clip(key))
+			return nil, invalid("Tag keys beginning with 'aws:' are reserved: '%s'", apierr.Clip(key))
 		case utf8.RuneCountInString(key) > 128 || utf8.RuneCountInString(value) > 256:
-			return nil, invalid("The tag '%s' is too long: its key may have 128 characters, its value 256", clip(key))
+			return nil, invalid("The tag '%s' is too long: its key may have 128 characters, its value 256", apierr.Clip(key))
 		}
 		seen[key], out[key] = true, value
 	}
@@ -86,7 +87,7 @@ func taggedBy(c *action.Call, id string) (tagged, error) {
 		next := *r
 		return tagged{r.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.ListenerRules.Put(tx, &next) }}, nil
 	}
-	return tagged{}, invalid("'%s' is not a valid resource ARN", clip(id))
+	return tagged{}, invalid("'%s' is not a valid resource ARN", apierr.Clip(id))
 }
 
 func addTags(c *action.Call, in *elb.AddTagsInput) (*elb.AddTagsOutput, error) {
@@ -153,7 +154,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	switch in := in.(type) {
 	case *elb.CreateLoadBalancerInput:
 		kind := "loadbalancer/app/"
-		if val(in.Type) == model.BalancerNetwork {
+		if ptr.Val(in.Type) == model.BalancerNetwork {
 			kind = "loadbalancer/net/"
 		}
 		return made(kind+*in.Name+"/*", in.Tags)
@@ -173,7 +174,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 		named = in.ResourceArns
 	case *elb.SetRulePrioritiesInput:
 		for _, p := range in.RulePriorities {
-			named = append(named, val(p.RuleArn))
+			named = append(named, ptr.Val(p.RuleArn))
 		}
 	default:
 		if strings.HasPrefix(name, "Describe") {
@@ -196,8 +197,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 func requested(tags []*elb.Tag) map[string][]string {
 	out := map[string][]string{}
 	for _, t := range tags {
-		out["aws:TagKeys"] = append(out["aws:TagKeys"], val(t.Key))
-		out["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+		out["aws:TagKeys"] = append(out["aws:TagKeys"], ptr.Val(t.Key))
+		out["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 	}
 	return out
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerTargets(r *wire.Registry[*action.Call]) {
@@ -36,7 +37,7 @@ func registerTheTargets(c *action.Call, in *elb.RegisterTargetsInput) (*elb.Regi
 		if err := checkTarget(c, g, t); err != nil {
 			return nil, err
 		}
-		if err := balancing.Add(c.Tx, g, *t.Id, portOf(g, t), val(t.AvailabilityZone)); err != nil {
+		if err := balancing.Add(c.Tx, g, *t.Id, portOf(g, t), ptr.Val(t.AvailabilityZone)); err != nil {
 			return nil, err
 		}
 	}
@@ -57,7 +58,7 @@ func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription)
 	if g.Type == model.TargetIP {
 		a, err := netip.ParseAddr(*t.Id)
 		if err != nil || !a.Is4() {
-			return invalid("The IP address '%s' is not a valid IPv4 address", clip(*t.Id))
+			return invalid("The IP address '%s' is not a valid IPv4 address", apierr.Clip(*t.Id))
 		}
 		v := store.VPCs.Get(c, g.VPC)
 		if v != nil && slices.ContainsFunc(v.CIDRs(), func(p netip.Prefix) bool { return p.Contains(a) }) {
@@ -66,14 +67,14 @@ func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription)
 		if !a.IsPrivate() && !netip.MustParsePrefix("100.64.0.0/10").Contains(a) {
 			return invalid("The IP address '%s' is not within the VPC, nor of a private network", *t.Id)
 		}
-		if val(t.AvailabilityZone) != "all" {
+		if ptr.Val(t.AvailabilityZone) != "all" {
 			return invalid("You must specify an Availability Zone 'all' for the IP address '%s', which is outside of the VPC", *t.Id)
 		}
 		return nil
 	}
 	i := store.Instances.Get(c, *t.Id)
 	if i == nil || !i.OwnedBy(c.Account, c.Region) {
-		return invalidTarget("The following targets are not valid instances: '%s'", clip(*t.Id))
+		return invalidTarget("The following targets are not valid instances: '%s'", apierr.Clip(*t.Id))
 	}
 	if s := lifecycle.State(c, i); s != model.StateRunning && s != model.StatePending {
 		return invalidTarget("The following targets are not in a running state and cannot be registered: '%s'", i.ID)
@@ -115,8 +116,8 @@ func describeTargetHealth(c *action.Call, in *elb.DescribeTargetHealthInput) (*e
 			port = g.Check.Port
 		}
 		out.TargetHealthDescriptions = append(out.TargetHealthDescriptions, &elb.TargetHealthDescription{
-			Target: &elb.TargetDescription{Id: &t.Target, Port: new(int64(t.Port)), AvailabilityZone: text(t.Zone)}, HealthCheckPort: &port,
-			TargetHealth: &elb.TargetHealth{State: &h.State, Reason: text(h.Reason), Description: text(h.Description)},
+			Target: &elb.TargetDescription{Id: &t.Target, Port: new(int64(t.Port)), AvailabilityZone: ptr.NonZero(t.Zone)}, HealthCheckPort: &port,
+			TargetHealth: &elb.TargetHealth{State: &h.State, Reason: ptr.NonZero(h.Reason), Description: ptr.NonZero(h.Description)},
 		})
 	}
 	if len(in.Targets) == 0 {
@@ -137,7 +138,7 @@ func describeTargetHealth(c *action.Call, in *elb.DescribeTargetHealthInput) (*e
 			continue
 		}
 		if g.Type == model.TargetInstance && !strings.HasPrefix(*want.Id, "i-") {
-			return nil, invalidTarget("The following targets are not valid instances: '%s'", clip(*want.Id))
+			return nil, invalidTarget("The following targets are not valid instances: '%s'", apierr.Clip(*want.Id))
 		}
 		add(&model.Target{Target: *want.Id, Port: portOf(g, want)}, balancing.HealthOf(c, g.ID, ""))
 	}

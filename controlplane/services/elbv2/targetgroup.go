@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -37,7 +38,7 @@ func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
 		return g, nil
 	}
 	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":targetgroup/") {
-		return nil, invalid("'%s' is not a valid target group ARN", clip(id))
+		return nil, invalid("'%s' is not a valid target group ARN", apierr.Clip(id))
 	}
 	return nil, notFound("TargetGroupNotFound", "One or more target groups")
 }
@@ -46,7 +47,7 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 	if !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
-	g := &model.TargetGroup{Owned: owner(c), Name: *in.Name, Type: model.TargetInstance, Protocol: val(in.Protocol), Version: val(in.ProtocolVersion), Port: int(val(in.Port)), VPC: val(in.VpcId), Created: c.Now()}
+	g := &model.TargetGroup{Owned: c.Owner(), Name: *in.Name, Type: model.TargetInstance, Protocol: ptr.Val(in.Protocol), Version: ptr.Val(in.ProtocolVersion), Port: int(ptr.Val(in.Port)), VPC: ptr.Val(in.VpcId), Created: c.Now()}
 	if in.TargetType != nil {
 		g.Type = *in.TargetType
 	}
@@ -87,7 +88,7 @@ func checkGroup(c *action.Call, g *model.TargetGroup, in *elb.CreateTargetGroupI
 	switch {
 	case g.Type != model.TargetInstance && g.Type != model.TargetIP:
 		return invalid("Target type '%s' is not supported. Use 'instance' or 'ip'", g.Type)
-	case val(in.IpAddressType) == "ipv6":
+	case ptr.Val(in.IpAddressType) == "ipv6":
 		return invalid("IP address type 'ipv6' is not supported")
 	case g.Protocol == "":
 		return invalid("A protocol must be specified")
@@ -100,12 +101,12 @@ func checkGroup(c *action.Call, g *model.TargetGroup, in *elb.CreateTargetGroupI
 	case g.Version != "" && !isHTTP(g.Protocol):
 		return invalid("Protocol version cannot be specified for a target group with protocol '%s'", g.Protocol)
 	case g.Version != "" && !slices.Contains([]string{"HTTP1", "HTTP2", "GRPC"}, g.Version):
-		return invalid("Protocol version '%s' must be one of 'HTTP1, HTTP2, GRPC'", clip(g.Version))
+		return invalid("Protocol version '%s' must be one of 'HTTP1, HTTP2, GRPC'", apierr.Clip(g.Version))
 	case g.Version == "" && isHTTP(g.Protocol):
 		g.Version = "HTTP1"
 	}
 	if v := store.VPCs.Get(c, g.VPC); v == nil || !v.OwnedBy(c.Account, c.Region) {
-		return invalid("The VPC ID '%s' is not found", clip(g.VPC))
+		return invalid("The VPC ID '%s' is not found", apierr.Clip(g.VPC))
 	}
 	return nil
 }
@@ -163,7 +164,7 @@ func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTarget
 	}
 	if p := in.HealthCheckPort; p != nil {
 		if n, err := strconv.Atoi(*p); *p != "traffic-port" && (err != nil || n < 1 || n > 65535) {
-			return h, invalid("Health check port '%s' must be 'traffic-port' or a number between 1 and 65535", clip(*p))
+			return h, invalid("Health check port '%s' must be 'traffic-port' or a number between 1 and 65535", apierr.Clip(*p))
 		}
 		h.Port = *p
 	}
@@ -172,7 +173,7 @@ func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTarget
 			return h, invalid("Health check path cannot be specified for protocol 'TCP'")
 		}
 		if !strings.HasPrefix(*p, "/") || len(*p) > 1024 || strings.ContainsFunc(*p, func(r rune) bool { return r <= ' ' || r > '~' }) {
-			return h, invalid("Health check path '%s' must begin with '/', and have at most 1024 printable ASCII characters without blanks", clip(*p))
+			return h, invalid("Health check path '%s' must begin with '/', and have at most 1024 printable ASCII characters without blanks", apierr.Clip(*p))
 		}
 		h.Path = *p
 	}
@@ -180,12 +181,12 @@ func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTarget
 		if h.Protocol == "TCP" {
 			return h, invalid("Health check matcher cannot be specified for protocol 'TCP'")
 		}
-		codes, most := val(m.HttpCode), 499
+		codes, most := ptr.Val(m.HttpCode), 499
 		if g.Version == "GRPC" {
-			codes, most = val(m.GrpcCode), 99
+			codes, most = ptr.Val(m.GrpcCode), 99
 		}
 		if !codesValid(codes, most) {
-			return h, invalid("Health check matcher '%s' must be a code, codes with commas, or a range such as '200-299'", clip(codes))
+			return h, invalid("Health check matcher '%s' must be a code, codes with commas, or a range such as '200-299'", apierr.Clip(codes))
 		}
 		h.Matcher = codes
 	}
@@ -254,8 +255,8 @@ func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*e
 func toGroup(r store.Reader, g *model.TargetGroup) *elb.TargetGroup {
 	h := g.Check
 	out := &elb.TargetGroup{
-		TargetGroupArn: &g.ID, TargetGroupName: &g.Name, Protocol: &g.Protocol, Port: new(int64(g.Port)), VpcId: &g.VPC, TargetType: &g.Type, ProtocolVersion: text(g.Version), IpAddressType: new("ipv4"),
-		HealthCheckProtocol: &h.Protocol, HealthCheckPort: &h.Port, HealthCheckEnabled: new(!h.Off), HealthCheckPath: text(h.Path), HealthCheckIntervalSeconds: new(int64(h.Interval)), HealthCheckTimeoutSeconds: new(int64(h.Timeout)),
+		TargetGroupArn: &g.ID, TargetGroupName: &g.Name, Protocol: &g.Protocol, Port: new(int64(g.Port)), VpcId: &g.VPC, TargetType: &g.Type, ProtocolVersion: ptr.NonZero(g.Version), IpAddressType: new("ipv4"),
+		HealthCheckProtocol: &h.Protocol, HealthCheckPort: &h.Port, HealthCheckEnabled: new(!h.Off), HealthCheckPath: ptr.NonZero(h.Path), HealthCheckIntervalSeconds: new(int64(h.Interval)), HealthCheckTimeoutSeconds: new(int64(h.Timeout)),
 		HealthyThresholdCount: new(int64(h.Healthy)), UnhealthyThresholdCount: new(int64(h.Unhealthy)), LoadBalancerArns: []string{},
 	}
 	switch {
@@ -326,7 +327,7 @@ func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttrib
 	}
 	next := *g
 	for _, a := range in.Attributes {
-		if next.Attributes, err = set(groupAttributes(g), "Target group", next.Attributes, val(a.Key), val(a.Value)); err != nil {
+		if next.Attributes, err = set(groupAttributes(g), "Target group", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
 			return nil, err
 		}
 	}

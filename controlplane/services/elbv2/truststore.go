@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -55,16 +56,16 @@ func (b bundles) read(c *action.Call, bucket, key string) (out []string, err err
 
 // bundleAccess is the parameter that the caller must be allowed to read.
 func bundleAccess(c *action.Call, key *string) wire.Resource {
-	name := val(key)
+	name := ptr.Val(key)
 	if !strings.HasPrefix(name, "arn:") {
 		name, _, _ = strings.Cut(name, ":") // a version or a label may follow
-		name = "arn:aws:ssm:" + c.Region + ":" + c.Account + ":parameter/" + strings.TrimPrefix(name, "/")
+		name = c.ARN("ssm", "parameter/"+strings.TrimPrefix(name, "/"))
 	}
 	return wire.Resource{ARN: name, Action: "ssm:GetParameter"}
 }
 
 func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.CreateTrustStoreOutput, err error) {
-	s := &model.TrustStore{ID: arn(c, "truststore/"+*in.Name+"/"+digits()), Owned: owner(c), Name: *in.Name}
+	s := &model.TrustStore{ID: arn(c, "truststore/"+*in.Name+"/"+digits()), Owned: c.Owner(), Name: *in.Name}
 	if err := checkName("Trust store", s.Name); err != nil {
 		return nil, err
 	}
@@ -159,7 +160,7 @@ func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.Delet
 
 // shapeMutual takes what a listener does with the certificates of clients.
 func shapeMutual(c *action.Call, l *model.Listener, in *elb.MutualAuthenticationAttributes) error {
-	mode, trusted := val(val(in).Mode), val(val(in).TrustStoreArn)
+	mode, trusted := ptr.Val(ptr.Val(in).Mode), ptr.Val(ptr.Val(in).TrustStoreArn)
 	switch {
 	case in == nil && l.Protocol == "HTTPS": // it stays as it is
 	case in == nil, mode == "off":
@@ -174,7 +175,7 @@ func shapeMutual(c *action.Call, l *model.Listener, in *elb.MutualAuthentication
 		if _, err := findTrustStore(c, trusted); err != nil && trusted != "" {
 			return err
 		}
-		l.Mutual = model.MutualTLS{Mode: mode, TrustStore: trusted, AnyAge: val(in.IgnoreClientCertificateExpiry)}
+		l.Mutual = model.MutualTLS{Mode: mode, TrustStore: trusted, AnyAge: ptr.Val(in.IgnoreClientCertificateExpiry)}
 	}
 	return nil
 }

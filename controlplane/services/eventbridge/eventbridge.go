@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Deps is what the actions need besides the store.
@@ -53,17 +54,17 @@ func invalid(format string, args ...any) error {
 }
 
 func notFound(name string) error {
-	return apierr.New("ResourceNotFoundException", "Rule %s does not exist on EventBus default.", clip(name))
+	return apierr.New("ResourceNotFoundException", "Rule %s does not exist on EventBus default.", apierr.Clip(name))
 }
 
 func arn(c *action.Call, name string) string {
-	return "arn:aws:events:" + c.Region + ":" + c.Account + ":rule/" + name
+	return c.ARN("events", "rule/"+name)
 }
 
 // onDefault refuses other buses than the one that there is.
 func onDefault(c *action.Call, bus *string) error {
-	if name := val(bus); name != "" && name != "default" && name != "arn:aws:events:"+c.Region+":"+c.Account+":event-bus/default" {
-		return apierr.New("ResourceNotFoundException", "Event bus %s does not exist: the default one is all that there is.", clip(name))
+	if name := ptr.Val(bus); name != "" && name != "default" && name != c.ARN("events", "event-bus/default") {
+		return apierr.New("ResourceNotFoundException", "Event bus %s does not exist: the default one is all that there is.", apierr.Clip(name))
 	}
 	return nil
 }
@@ -85,7 +86,7 @@ func rule(c *action.Call, name string, bus *string) (*model.EventRule, error) {
 // registerResources says for policies which rule a request names.
 func registerResources(r *wire.Registry[*action.Call]) {
 	of := func(c *action.Call, said *string) []wire.Resource {
-		name := strings.TrimPrefix(val(said), arn(c, ""))
+		name := strings.TrimPrefix(ptr.Val(said), arn(c, ""))
 		res := wire.Resource{ARN: arn(c, name), Keys: map[string][]string{}}
 		if r := store.EventRules.Get(c, store.Key(c.Account, c.Region, name)); r != nil {
 			for k, v := range r.Tags {
@@ -108,7 +109,7 @@ func registerResources(r *wire.Registry[*action.Call]) {
 		return of(c, in.ResourceARN)
 	})
 	wire.Resources(r, "events:PutEvents", func(c *action.Call, _ *events.PutEventsRequest) []wire.Resource {
-		return []wire.Resource{{ARN: "arn:aws:events:" + c.Region + ":" + c.Account + ":event-bus/default", Keys: map[string][]string{}}}
+		return []wire.Resource{{ARN: c.ARN("events", "event-bus/default"), Keys: map[string][]string{}}}
 	})
 }
 
@@ -118,20 +119,4 @@ func page(c *action.Call, listing string, limit *int64, token *string) (wire.Pag
 		limit = new(int64(100))
 	}
 	return wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(listing, c.Account, c.Region), 0, limit, token)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 100 {
-		return string(r[:100]) + "..."
-	}
-	return s
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
-	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxEvents is how large the events of one request are together, in bytes.
@@ -21,7 +22,7 @@ func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.Pu
 	}
 	size := 0
 	for _, e := range in.Entries {
-		size += len(val(e.Detail)) + len(val(e.Source)) + len(val(e.DetailType))
+		size += len(ptr.Val(e.Detail)) + len(ptr.Val(e.Source)) + len(ptr.Val(e.DetailType))
 		for _, r := range e.Resources {
 			size += len(r)
 		}
@@ -40,7 +41,7 @@ func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.Pu
 		if e.Time != nil {
 			at = e.Time.UTC()
 		}
-		row := eventbus.New(model.Owned{Account: c.Account, Region: c.Region}, c.Now(), *e.Source, *e.DetailType, e.Resources, json.RawMessage(*e.Detail))
+		row := eventbus.New(c.Owner(), c.Now(), *e.Source, *e.DetailType, e.Resources, json.RawMessage(*e.Detail))
 		row.Time = at
 		if err := eventbus.Keep(c.Tx, row); err != nil {
 			return nil, err
@@ -53,11 +54,11 @@ func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.Pu
 // refuse says what is wrong with an event; an empty code is nothing.
 func refuse(c *action.Call, e *events.PutEventsRequestEntry) (code, why string) {
 	switch {
-	case val(e.Source) == "":
+	case ptr.Val(e.Source) == "":
 		return "InvalidArgument", "Parameter Source is not valid. Reason: Source is a required argument."
-	case val(e.DetailType) == "":
+	case ptr.Val(e.DetailType) == "":
 		return "InvalidArgument", "Parameter DetailType is not valid. Reason: DetailType is a required argument."
-	case val(e.Detail) == "":
+	case ptr.Val(e.Detail) == "":
 		return "InvalidArgument", "Parameter Detail is not valid. Reason: Detail is a required argument."
 	case strings.HasPrefix(*e.Source, "aws."):
 		return "NotAuthorizedForSourceException", "Not authorized for the source."
@@ -78,7 +79,7 @@ func (a *API) testEventPattern(_ *action.Call, in *events.TestEventPatternReques
 	}
 	ok, err := p.Match([]byte(*in.Event))
 	if err != nil {
-		return nil, invalid("Parameter Event is not valid: %s.", clip(err.Error()))
+		return nil, invalid("Parameter Event is not valid: %s.", apierr.Clip(err.Error()))
 	}
 	return &events.TestEventPatternResponse{Result: &ok}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // EventBridge's quotas (EventBridge user guide, "Amazon EventBridge quotas").
@@ -27,14 +28,14 @@ const (
 var nameForm = regexp.MustCompile(`^[.\-_A-Za-z0-9]{1,64}$`)
 
 func badPattern(err error) error {
-	return apierr.New("InvalidEventPatternException", "Event pattern is not valid. Reason: %s", clip(err.Error()))
+	return apierr.New("InvalidEventPatternException", "Event pattern is not valid. Reason: %s", apierr.Clip(err.Error()))
 }
 
 // putRule makes a rule, or changes one. What the request leaves out is as for a new one, except its
 // targets and tags.
 func (a *API) putRule(c *action.Call, in *events.PutRuleRequest) (*events.PutRuleResponse, error) {
 	if !nameForm.MatchString(*in.Name) {
-		return nil, invalid("The name %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", clip(*in.Name))
+		return nil, invalid("The name %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", apierr.Clip(*in.Name))
 	}
 	r, err := rule(c, *in.Name, in.EventBusName)
 	switch {
@@ -42,12 +43,12 @@ func (a *API) putRule(c *action.Call, in *events.PutRuleRequest) (*events.PutRul
 		if len(slices.Collect(store.EventRules.Prefix(c, "id", store.Key(c.Account, c.Region, "")))) >= maxRules {
 			return nil, apierr.New("LimitExceededException", "The requested resource exceeds the maximum number allowed: %d rules.", maxRules)
 		}
-		r = &model.EventRule{ID: store.Key(c.Account, c.Region, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, Created: c.Now(), Tags: model.Tags{}}
+		r = &model.EventRule{ID: store.Key(c.Account, c.Region, *in.Name), Owned: c.Owner(), Name: *in.Name, Created: c.Now(), Tags: model.Tags{}}
 	case err != nil:
 		return nil, err
 	}
-	r.Description, r.Role, r.Pattern, r.Schedule = val(in.Description), val(in.RoleArn), val(in.EventPattern), val(in.ScheduleExpression)
-	r.Enabled = val(in.State) != events.RuleStateDISABLED
+	r.Description, r.Role, r.Pattern, r.Schedule = ptr.Val(in.Description), ptr.Val(in.RoleArn), ptr.Val(in.EventPattern), ptr.Val(in.ScheduleExpression)
+	r.Enabled = ptr.Val(in.State) != events.RuleStateDISABLED
 	if r.Pattern == "" && r.Schedule == "" {
 		return nil, invalid("Parameter(s) EventPattern or ScheduleExpression must be specified.")
 	}
@@ -76,7 +77,7 @@ func due(c *action.Call, r *model.EventRule) error {
 	}
 	s, err := schedule.Parse(r.Schedule)
 	if err != nil {
-		return invalid("Parameter ScheduleExpression is not valid: %s.", clip(err.Error()))
+		return invalid("Parameter ScheduleExpression is not valid: %s.", apierr.Clip(err.Error()))
 	}
 	r.Next = s.Next(c.Now())
 	return nil
@@ -94,7 +95,7 @@ func show(r *model.EventRule) *events.Rule {
 		state = events.RuleStateDISABLED
 	}
 	return &events.Rule{
-		Name: &r.Name, Arn: new("arn:aws:events:" + r.Region + ":" + r.Account + ":rule/" + r.Name), EventPattern: text(r.Pattern), ScheduleExpression: text(r.Schedule),
+		Name: &r.Name, Arn: new(r.ARNOf("events", "rule/"+r.Name)), EventPattern: text(r.Pattern), ScheduleExpression: text(r.Schedule),
 		Description: text(r.Description), RoleArn: text(r.Role), State: &state, EventBusName: new("default"),
 	}
 }
@@ -124,7 +125,7 @@ func (a *API) listRules(c *action.Call, in *events.ListRulesRequest) (*events.Li
 	if err != nil {
 		return nil, err
 	}
-	found, next := rules(c, p, func(r *model.EventRule) bool { return strings.HasPrefix(r.Name, val(in.NamePrefix)) })
+	found, next := rules(c, p, func(r *model.EventRule) bool { return strings.HasPrefix(r.Name, ptr.Val(in.NamePrefix)) })
 	out := &events.ListRulesResponse{Rules: []*events.Rule{}, NextToken: next}
 	for _, r := range found {
 		out.Rules = append(out.Rules, show(r))
@@ -170,7 +171,7 @@ func (a *API) deleteRule(c *action.Call, in *events.DeleteRuleRequest) (*events.
 func addTags(tags model.Tags, more []*events.Tag) error {
 	for _, t := range more {
 		if *t.Key == "" || len(*t.Key) > 128 || len(*t.Value) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+			return invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
 		}
 		tags[*t.Key] = *t.Value
 	}

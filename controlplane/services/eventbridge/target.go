@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // What targets that say nothing get, as at AWS.
@@ -46,15 +47,15 @@ func (a *API) putTargets(c *action.Call, in *events.PutTargetsRequest) (*events.
 }
 
 func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, error) {
-	out := &model.EventTarget{ID: *in.Id, ARN: *in.Arn, Role: val(in.RoleArn), Input: val(in.Input), InputPath: val(in.InputPath), Retries: usualRetries, MaxAge: usualAge}
+	out := &model.EventTarget{ID: *in.Id, ARN: *in.Arn, Role: ptr.Val(in.RoleArn), Input: ptr.Val(in.Input), InputPath: ptr.Val(in.InputPath), Retries: usualRetries, MaxAge: usualAge}
 	if !nameForm.MatchString(out.ID) {
-		return nil, invalid("The target's id %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", clip(out.ID))
+		return nil, invalid("The target's id %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", apierr.Clip(out.ID))
 	}
 	if a.deps.Target == nil {
 		return nil, invalid("There are no targets in this cloud.")
 	}
 	if err := a.deps.Target(c.Account, out.ARN); err != nil {
-		return nil, invalid("Provided Arn %s is not valid: %s.", clip(out.ARN), err.Error())
+		return nil, invalid("Provided Arn %s is not valid: %s.", apierr.Clip(out.ARN), err.Error())
 	}
 	if in.KinesisParameters != nil || in.RunCommandParameters != nil || in.EcsParameters != nil || in.BatchParameters != nil || in.SqsParameters != nil || in.RedshiftDataParameters != nil || in.SageMakerPipelineParameters != nil || in.AppSyncParameters != nil || in.DeadLetterConfig != nil {
 		return nil, invalid("The target %s has parameters of a service that is not here.", out.ID)
@@ -87,7 +88,7 @@ func input(in *events.Target, out *model.EventTarget) error {
 	if out.InputPath != "" {
 		ways++
 		if err := eventbus.CheckPath(out.InputPath); err != nil {
-			return invalid("Invalid InputPath for target %s: %s.", out.ID, clip(err.Error()))
+			return invalid("Invalid InputPath for target %s: %s.", out.ID, apierr.Clip(err.Error()))
 		}
 	}
 	if t := in.InputTransformer; t != nil {
@@ -95,7 +96,7 @@ func input(in *events.Target, out *model.EventTarget) error {
 		out.Template, out.Paths = *t.InputTemplate, t.InputPathsMap
 		for _, path := range out.Paths {
 			if err := eventbus.CheckPath(path); err != nil {
-				return invalid("Invalid InputPathsMap for target %s: %s.", out.ID, clip(err.Error()))
+				return invalid("Invalid InputPathsMap for target %s: %s.", out.ID, apierr.Clip(err.Error()))
 			}
 		}
 	}

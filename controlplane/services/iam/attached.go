@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerAttached(r *registry) {
@@ -85,7 +86,7 @@ func (k kind) attached(c *action.Call, name string, path, marker *string, items 
 	}
 	arns := slices.DeleteFunc(slices.Clone(i.Attached), func(arn string) bool {
 		at, _ := policyPath(arn)
-		return !strings.HasPrefix(at, val(path))
+		return !strings.HasPrefix(at, ptr.Val(path))
 	})
 	rows, truncated, next, err := page(c, "attached"+i.ID, marker, items, arns, same)
 	return mapped(rows, attachedPolicy), truncated, next, err

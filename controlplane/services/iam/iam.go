@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 type registry = wire.Registry[*action.Call]
@@ -72,21 +73,6 @@ func newID(prefix string) string {
 	return prefix + base32.StdEncoding.EncodeToString(raw[:])[:17]
 }
 
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// text is nil for an empty string: what is not set is left out of answers.
-func text(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}
-
 func noSuchEntity(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusNotFound, "NoSuchEntity", format, args...)
 }
@@ -133,7 +119,7 @@ func checkName(parameter, name string) error {
 
 // checkPath returns a path, which is / if it is not given.
 func checkPath(path *string) (string, error) {
-	p := val(path)
+	p := ptr.Val(path)
 	if p == "" {
 		return "/", nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // kind is what differs between users, groups and roles.
@@ -56,7 +57,7 @@ func (k kind) change(c *action.Call, name string, fn func(*model.Identity) error
 // list returns the identities below a path in the order of their names.
 func (k kind) list(c *action.Call, path *string) (out []*model.Identity) {
 	for i := range store.Identities.Prefix(c.Tx, "name", store.IAMName(c.Account, k.name, "")) {
-		if strings.HasPrefix(i.Path, val(path)) {
+		if strings.HasPrefix(i.Path, ptr.Val(path)) {
 			out = append(out, i)
 		}
 	}
@@ -67,7 +68,7 @@ func nameOf(i *model.Identity) string { return folded(i.Name) }
 
 // create puts a new identity. more adds what its kind has besides.
 func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []*iam.Tag, more func(*model.Identity) error) (*model.Identity, error) {
-	if err := checkName(k.says+"Name", val(name)); err != nil {
+	if err := checkName(k.says+"Name", ptr.Val(name)); err != nil {
 		return nil, err
 	}
 	if k == users && folded(*name) == "root" {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerLogins(r *registry) {
@@ -47,7 +48,7 @@ type freshPassword struct {
 // holderID returns by what a user's password and devices are kept, and the user's name: the caller's if none
 // is given.
 func holderID(c *action.Call, name *string) (id, called string, err error) {
-	if val(name) == root && c.Identity.IsRoot() {
+	if ptr.Val(name) == root && c.Identity.IsRoot() {
 		return root, root, nil
 	}
 	var i *model.Identity
@@ -146,7 +147,7 @@ func createLogin(c *action.Call, in *iam.CreateLoginProfileRequest) (*iam.Create
 	if loginOf(c.Tx, c.Account, id) != nil {
 		return nil, exists("Login Profile for user %s already exists.", name)
 	}
-	l, err := setPassword(&model.Login{ID: store.Key(c.Account, id), Account: c.Account, Holder: id, Created: c.Now(), Reset: val(in.PasswordResetRequired)}, c.Prepared.(*freshPassword), c.Now())
+	l, err := setPassword(&model.Login{ID: store.Key(c.Account, id), Account: c.Account, Holder: id, Created: c.Now(), Reset: ptr.Val(in.PasswordResetRequired)}, c.Prepared.(*freshPassword), c.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -258,8 +259,8 @@ func getPasswordPolicy(c *action.Call, _ *iam.GetAccountPasswordPolicyRequest) (
 
 // updatePasswordPolicy sets the whole policy: what a request leaves out gets IAM's default.
 func updatePasswordPolicy(c *action.Call, in *iam.UpdateAccountPasswordPolicyRequest) (*iam.UpdateAccountPasswordPolicyResult, error) {
-	p := model.PasswordPolicy{Length: 6, Symbols: val(in.RequireSymbols), Numbers: val(in.RequireNumbers), Uppercase: val(in.RequireUppercaseCharacters), Lowercase: val(in.RequireLowercaseCharacters),
-		UsersChange: val(in.AllowUsersToChangePassword), MaxAge: int(val(in.MaxPasswordAge)), Remember: int(val(in.PasswordReusePrevention)), HardExpiry: val(in.HardExpiry)}
+	p := model.PasswordPolicy{Length: 6, Symbols: ptr.Val(in.RequireSymbols), Numbers: ptr.Val(in.RequireNumbers), Uppercase: ptr.Val(in.RequireUppercaseCharacters), Lowercase: ptr.Val(in.RequireLowercaseCharacters),
+		UsersChange: ptr.Val(in.AllowUsersToChangePassword), MaxAge: int(ptr.Val(in.MaxPasswordAge)), Remember: int(ptr.Val(in.PasswordReusePrevention)), HardExpiry: ptr.Val(in.HardExpiry)}
 	if in.MinimumPasswordLength != nil {
 		p.Length = int(*in.MinimumPasswordLength)
 	}

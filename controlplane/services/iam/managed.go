@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerManaged(r *registry) {
@@ -105,7 +106,7 @@ func attachments(c *action.Call, arn string) (attached, boundaries int64) {
 func policyOf(c *action.Call, p *model.ManagedPolicy) *iam.Policy {
 	attached, boundaries := attachments(c, p.ARN())
 	return &iam.Policy{PolicyName: &p.Name, PolicyId: &p.ID, Arn: new(p.ARN()), Path: &p.Path, DefaultVersionId: new(versionName(p.Default)), AttachmentCount: &attached, PermissionsBoundaryUsageCount: &boundaries,
-		IsAttachable: new(true), Description: text(p.Description), CreateDate: &p.Created, UpdateDate: &p.Updated, Tags: tagsOf(p.Tags)}
+		IsAttachable: new(true), Description: ptr.NonZero(p.Description), CreateDate: &p.Created, UpdateDate: &p.Updated, Tags: tagsOf(p.Tags)}
 }
 
 func versionOf(p *model.ManagedPolicy, v *model.PolicyVersion, withDocument bool) *iam.PolicyVersion {
@@ -138,7 +139,7 @@ func createPolicy(c *action.Call, in *iam.CreatePolicyRequest) (*iam.CreatePolic
 	if err != nil {
 		return nil, err
 	}
-	p := &model.ManagedPolicy{ID: newID("ANPA"), Account: c.Account, Name: *in.PolicyName, Path: path, Description: val(in.Description), Created: c.Now(), Updated: c.Now(), Tags: tags, Default: 1, Last: 1,
+	p := &model.ManagedPolicy{ID: newID("ANPA"), Account: c.Account, Name: *in.PolicyName, Path: path, Description: ptr.Val(in.Description), Created: c.Now(), Updated: c.Now(), Tags: tags, Default: 1, Last: 1,
 		Versions: []model.PolicyVersion{{Number: 1, Document: *in.PolicyDocument, Created: c.Now()}}}
 	if err := store.ManagedPolicies.Put(c.Tx, p); errors.Is(err, store.ErrExists) {
 		return nil, exists("A policy called %s already exists. Duplicate names are not allowed.", p.Name)
@@ -153,23 +154,23 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 	take := func(p *model.ManagedPolicy) {
 		out := policyOf(c, p)
 		uses := *out.AttachmentCount + *out.PermissionsBoundaryUsageCount
-		switch val(in.PolicyUsageFilter) {
+		switch ptr.Val(in.PolicyUsageFilter) {
 		case iam.PolicyUsageTypePermissionsPolicy:
 			uses = *out.AttachmentCount
 		case iam.PolicyUsageTypePermissionsBoundary:
 			uses = *out.PermissionsBoundaryUsageCount
 		}
-		if strings.HasPrefix(p.Path, val(in.PathPrefix)) && (uses > 0 || !val(in.OnlyAttached) && in.PolicyUsageFilter == nil) {
+		if strings.HasPrefix(p.Path, ptr.Val(in.PathPrefix)) && (uses > 0 || !ptr.Val(in.OnlyAttached) && in.PolicyUsageFilter == nil) {
 			out.Tags, out.Description = nil, nil // lists have neither
 			all = append(all, out)
 		}
 	}
-	if val(in.Scope) != "AWS" {
+	if ptr.Val(in.Scope) != "AWS" {
 		for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
 			take(p)
 		}
 	}
-	if val(in.Scope) != "Local" {
+	if ptr.Val(in.Scope) != "Local" {
 		for _, p := range readyPolicies {
 			take(p)
 		}
@@ -215,7 +216,7 @@ func createPolicyVersion(c *action.Call, in *iam.CreatePolicyVersionRequest) (*i
 	p.Last++
 	p.Updated = c.Now()
 	p.Versions = append(slices.Clone(p.Versions), model.PolicyVersion{Number: p.Last, Document: *in.PolicyDocument, Created: c.Now()})
-	if val(in.SetAsDefault) {
+	if ptr.Val(in.SetAsDefault) {
 		p.Default = p.Last
 	}
 	if err := store.ManagedPolicies.Put(c.Tx, &p); err != nil {
@@ -279,7 +280,7 @@ func listEntitiesForPolicy(c *action.Call, in *iam.ListEntitiesForPolicyRequest)
 			continue
 		}
 		for i := range store.Identities.By(c.Tx, index, p.ARN()) {
-			if i.Account == c.Account && strings.HasPrefix(i.Path, val(in.PathPrefix)) && (in.EntityFilter == nil || strings.EqualFold(*in.EntityFilter, i.Kind)) {
+			if i.Account == c.Account && strings.HasPrefix(i.Path, ptr.Val(in.PathPrefix)) && (in.EntityFilter == nil || strings.EqualFold(*in.EntityFilter, i.Kind)) {
 				byID[i.ID] = i
 			}
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxDevices = 8 // that a user has
@@ -83,7 +84,7 @@ func prepareDevice(ctx context.Context, in *iam.CreateVirtualMFADeviceRequest) (
 	_, _ = rand.Read(out.seed) // it never fails: it ends the program instead
 	out.text = []byte(base32.StdEncoding.EncodeToString(out.seed))
 	account := action.Of(ctx).Account
-	code, err := qr.Encode("otpauth://totp/"+url.PathEscape("Mica:"+val(in.VirtualMFADeviceName)+"@"+account)+"?secret="+string(out.text)+"&issuer=Mica", qr.M)
+	code, err := qr.Encode("otpauth://totp/"+url.PathEscape("Mica:"+ptr.Val(in.VirtualMFADeviceName)+"@"+account)+"?secret="+string(out.text)+"&issuer=Mica", qr.M)
 	if err != nil {
 		return nil, invalid("The device's name is too long.")
 	}
@@ -130,7 +131,7 @@ func deviceID(d *model.MFADevice) string { return d.ID }
 func listVirtualDevices(c *action.Call, in *iam.ListVirtualMFADevicesRequest) (*iam.ListVirtualMFADevicesResponse, error) {
 	var all []*model.MFADevice
 	for d := range store.MFADevices.Prefix(c.Tx, "id", serial(c.Account, "/", "")) {
-		if status := val(in.AssignmentStatus); status == "Assigned" && d.Holder == "" || status == "Unassigned" && d.Holder != "" {
+		if status := ptr.Val(in.AssignmentStatus); status == "Assigned" && d.Holder == "" || status == "Unassigned" && d.Holder != "" {
 			continue
 		}
 		all = append(all, d)

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerProfiles(r *registry) {
@@ -73,7 +74,7 @@ func profileName(p *model.InstanceProfile) string { return folded(p.Name) }
 func listProfiles(c *action.Call, in *iam.ListInstanceProfilesRequest) (*iam.ListInstanceProfilesResponse, error) {
 	var all []*model.InstanceProfile
 	for p := range store.InstanceProfiles.Prefix(c.Tx, "name", store.IAMName(c.Account, "instance-profile", "")) {
-		if strings.HasPrefix(p.Path, val(in.PathPrefix)) {
+		if strings.HasPrefix(p.Path, ptr.Val(in.PathPrefix)) {
 			all = append(all, p)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // general are the actions about no single resource: policies can say "*" alone of them.
@@ -25,7 +26,7 @@ type asked struct{ reflect.Value }
 func (r asked) text(name string) string {
 	if f := r.FieldByName(name); f.IsValid() {
 		if s, ok := f.Interface().(*string); ok {
-			return val(s)
+			return ptr.Val(s)
 		}
 	}
 	return ""
@@ -64,7 +65,7 @@ func about(c *action.Call, r asked, name, sort string) string {
 		if id := r.text("SerialNumber"); strings.HasPrefix(id, "arn:") {
 			return id
 		}
-		path, err := checkPath(text(r.text("Path")))
+		path, err := checkPath(ptr.NonZero(r.text("Path")))
 		if err != nil {
 			path = "/"
 		}
@@ -140,8 +141,8 @@ func keysOfRequest(r asked) map[string][]string {
 		tags, _ := f.Interface().([]*iam.Tag)
 		for _, t := range tags {
 			if t != nil {
-				keys["aws:TagKeys"] = append(keys["aws:TagKeys"], val(t.Key))
-				keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+				keys["aws:TagKeys"] = append(keys["aws:TagKeys"], ptr.Val(t.Key))
+				keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // defaultSession is how long a role's sessions last unless the caller or the role says otherwise.
@@ -40,7 +41,7 @@ func registerRoles(r *registry) {
 
 func roleOf(i *model.Identity) *iam.Role {
 	return &iam.Role{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
-		AssumeRolePolicyDocument: encoded(i.Role.Trust), Description: text(i.Role.Description), MaxSessionDuration: new(int64(i.Role.MaxSession)), RoleLastUsed: roleUsed(i)}
+		AssumeRolePolicyDocument: encoded(i.Role.Trust), Description: ptr.NonZero(i.Role.Description), MaxSessionDuration: new(int64(i.Role.MaxSession)), RoleLastUsed: roleUsed(i)}
 }
 
 // listedRole is a role as lists have it: without tags.
@@ -56,7 +57,7 @@ func checkTrust(document string) error {
 
 func createRole(c *action.Call, in *iam.CreateRoleRequest) (*iam.CreateRoleResponse, error) {
 	i, err := roles.create(c, in.RoleName, in.Path, in.PermissionsBoundary, in.Tags, func(i *model.Identity) error {
-		i.Role = model.RoleDescription{Trust: *in.AssumeRolePolicyDocument, Description: val(in.Description), MaxSession: defaultSession}
+		i.Role = model.RoleDescription{Trust: *in.AssumeRolePolicyDocument, Description: ptr.Val(in.Description), MaxSession: defaultSession}
 		if in.MaxSessionDuration != nil {
 			i.Role.MaxSession = int(*in.MaxSessionDuration)
 		}

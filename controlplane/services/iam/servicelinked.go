@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // servicePath is where roles of services are. Nobody but their service changes what they may do.
@@ -77,14 +78,14 @@ func createServiceLinkedRole(c *action.Call, in *iam.CreateServiceLinkedRoleRequ
 	if !serviceForm.MatchString(service) {
 		return nil, apierr.New("InvalidInput", "%s is no service: one is called like autoscaling.amazonaws.com", service)
 	}
-	name := serviceRoleName(service, val(in.CustomSuffix))
+	name := serviceRoleName(service, ptr.Val(in.CustomSuffix))
 	if store.Identities.First(c.Tx, "name", store.IAMName(c.Account, model.IAMRole, name)) != nil {
 		return nil, apierr.New("InvalidInput", "Service role name %s has been taken in this account, please try a different suffix.", name)
 	}
 	i, err := roles.create(c, &name, new(servicePath+service+"/"), nil, nil, func(i *model.Identity) error {
 		i.Role = model.RoleDescription{
 			Trust:       `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"` + service + `"},"Action":"sts:AssumeRole"}]}`,
-			Description: val(in.Description), MaxSession: defaultSession,
+			Description: ptr.Val(in.Description), MaxSession: defaultSession,
 		}
 		return nil
 	})

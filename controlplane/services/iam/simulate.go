@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerSimulator(r *registry) {
@@ -173,7 +174,7 @@ func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 		}
 		s.policies.Resource = &p
 	}
-	if s.owner = val(in.ResourceOwner); strings.HasPrefix(s.owner, "arn:") {
+	if s.owner = ptr.Val(in.ResourceOwner); strings.HasPrefix(s.owner, "arn:") {
 		if p, err := principalNamed(s.owner); err == nil {
 			s.owner = p.Account
 		}
@@ -183,7 +184,7 @@ func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 	}
 	given := policy.Context{}
 	for _, e := range in.ContextEntries {
-		if e == nil || val(e.ContextKeyName) == "" {
+		if e == nil || ptr.Val(e.ContextKeyName) == "" {
 			return apierr.New("InvalidInput", "A context entry needs a ContextKeyName.")
 		}
 		given.Set(*e.ContextKeyName, e.ContextKeyValues...)

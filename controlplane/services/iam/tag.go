@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerTags(r *registry) {
@@ -79,10 +80,10 @@ func withTags(have model.Tags, more []*iam.Tag) (model.Tags, error) {
 	out := have.Clone()
 	seen := map[string]bool{}
 	for _, t := range more {
-		if t == nil || val(t.Key) == "" {
+		if t == nil || ptr.Val(t.Key) == "" {
 			return nil, invalid("A tag needs a key.")
 		}
-		key, value := *t.Key, val(t.Value)
+		key, value := *t.Key, ptr.Val(t.Value)
 		switch {
 		case len(key) >= 4 && strings.EqualFold(key[:4], "aws:"):
 			return nil, apierr.New("InvalidInput", "Tag keys that begin with aws: are reserved.")

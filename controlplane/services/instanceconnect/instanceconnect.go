@@ -44,7 +44,7 @@ func Register(r *wire.Registry[*action.Call]) {
 func instance(c *action.Call, id string) wire.Resource {
 	about, ok := ec2.ResourceNamed(c, id)
 	if !ok {
-		about.ARN = "arn:aws:ec2:" + c.Region + ":" + c.Account + ":instance/" + id
+		about.ARN = c.ARN("ec2", "instance/"+id)
 	}
 	if about.Keys == nil {
 		about.Keys = map[string][]string{}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const maxAliases = 50 // of a key
@@ -31,14 +32,14 @@ func checkAlias(name string) error {
 func alias(c *action.Call, name string) (*model.KMSAlias, error) {
 	a := store.KMSAliases.Get(c, envelope.AliasID(c.Account, c.Region, name))
 	if a == nil {
-		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, clip(name))
+		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, apierr.Clip(name))
 	}
 	return a, nil
 }
 
 // target returns the key that an alias is to name.
 func target(c *action.Call, said *string) (*model.KMSKey, error) {
-	if strings.Contains(val(said), "alias/") {
+	if strings.Contains(ptr.Val(said), "alias/") {
 		return nil, invalid("Aliases must refer to keys, not aliases")
 	}
 	k, err := lasting(c, said)
@@ -52,7 +53,7 @@ func target(c *action.Call, said *string) (*model.KMSKey, error) {
 }
 
 func (a *API) createAlias(c *action.Call, in *kms.CreateAliasRequest) (*kms.CreateAliasResult, error) {
-	name := val(in.AliasName)
+	name := ptr.Val(in.AliasName)
 	if err := checkAlias(name); err != nil {
 		return nil, err
 	}
@@ -68,7 +69,7 @@ func (a *API) createAlias(c *action.Call, in *kms.CreateAliasRequest) (*kms.Crea
 }
 
 func (a *API) updateAlias(c *action.Call, in *kms.UpdateAliasRequest) (*kms.UpdateAliasResult, error) {
-	name := val(in.AliasName)
+	name := ptr.Val(in.AliasName)
 	if err := checkAlias(name); err != nil {
 		return nil, err
 	}
@@ -86,7 +87,7 @@ func (a *API) updateAlias(c *action.Call, in *kms.UpdateAliasRequest) (*kms.Upda
 }
 
 func (a *API) deleteAlias(c *action.Call, in *kms.DeleteAliasRequest) (*kms.DeleteAliasResult, error) {
-	name := val(in.AliasName)
+	name := ptr.Val(in.AliasName)
 	if err := checkAlias(name); err != nil {
 		return nil, err
 	}

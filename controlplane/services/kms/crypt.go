@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const symmetric = kms.EncryptionAlgorithmSpecSYMMETRICDEFAULT
@@ -102,13 +103,13 @@ func (a *API) reEncrypt(c *action.Call, in *kms.ReEncryptRequest) (*kms.ReEncryp
 
 // dataKey makes a key of the size that a request wants, and encrypts it.
 func (a *API) dataKey(c *action.Call, said, spec *string, size *int64, context map[string]string) (k *model.KMSKey, plain, blob []byte, err error) {
-	n := val(size)
+	n := ptr.Val(size)
 	switch {
 	case (spec == nil) == (size == nil):
 		return nil, nil, nil, invalid("Please specify either number of bytes or key spec.")
-	case val(spec) == kms.DataKeySpecAES256:
+	case ptr.Val(spec) == kms.DataKeySpecAES256:
 		n = 32
-	case val(spec) == kms.DataKeySpecAES128:
+	case ptr.Val(spec) == kms.DataKeySpecAES128:
 		n = 16
 	}
 	if k, err = key(c, said); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The limits on keys (AWS KMS developer guide, "Quotas").
@@ -29,7 +30,7 @@ func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKe
 	if n := store.KMSKeys.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxKeys {
 		return nil, apierr.New("LimitExceededException", "You have %d keys in this region, which is the most that an account may have.", n)
 	}
-	row := model.KMSKey{Owned: model.Owned{Account: c.Account, Region: c.Region}, Description: val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
+	row := model.KMSKey{Owned: c.Owner(), Description: ptr.Val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
 	if in.Policy != nil {
 		if err := checkPolicy(*in.Policy); err != nil {
 			return nil, err
@@ -49,7 +50,7 @@ func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKe
 
 // unsupported refuses all keys but symmetric ones of the cloud's own making.
 func unsupported(in *kms.CreateKeyRequest) error {
-	spec := cmp.Or(val(in.KeySpec), val(in.CustomerMasterKeySpec), kms.KeySpecSYMMETRICDEFAULT)
+	spec := cmp.Or(ptr.Val(in.KeySpec), ptr.Val(in.CustomerMasterKeySpec), kms.KeySpecSYMMETRICDEFAULT)
 	no := func(format string, args ...any) error {
 		return apierr.New("UnsupportedOperationException", format, args...)
 	}
@@ -62,7 +63,7 @@ func unsupported(in *kms.CreateKeyRequest) error {
 		return invalid("KeyUsage %s is not compatible with KeySpec %s", *in.KeyUsage, spec)
 	case in.Origin != nil && *in.Origin != kms.OriginTypeAWSKMS, in.CustomKeyStoreId != nil, in.XksKeyId != nil:
 		return no("Keys of another origin than %s are not supported.", kms.OriginTypeAWSKMS)
-	case val(in.MultiRegion):
+	case ptr.Val(in.MultiRegion):
 		return no("Multi-Region keys are not supported: create a key in each region.")
 	}
 	return nil
@@ -128,7 +129,7 @@ func (a *API) updateKeyDescription(c *action.Call, in *kms.UpdateKeyDescriptionR
 		return nil, err
 	}
 	next := *k
-	next.Description = val(in.Description)
+	next.Description = ptr.Val(in.Description)
 	return nil, store.KMSKeys.Put(c.Tx, &next)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -82,7 +83,7 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 	text := func(field string) string {
 		if f := v.FieldByName(field); f.IsValid() {
 			s, _ := f.Interface().(*string)
-			return val(s)
+			return ptr.Val(s)
 		}
 		return ""
 	}
@@ -95,12 +96,12 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 			res = of(c, k, action)
 			describe(in, res.Keys)
 		} else if !strings.HasPrefix(said, "arn:") {
-			res.ARN = "arn:aws:kms:" + c.Region + ":" + c.Account + ":key/" + strings.TrimPrefix(said, "key/")
+			res.ARN = c.ARN("kms", "key/"+strings.TrimPrefix(said, "key/"))
 		}
 		out = append(out, res)
 	}
 	if alias := text("AliasName"); alias != "" {
-		out = append(out, wire.Resource{ARN: "arn:aws:kms:" + c.Region + ":" + c.Account + ":" + alias, Keys: map[string][]string{}})
+		out = append(out, wire.Resource{ARN: c.ARN("kms", alias), Keys: map[string][]string{}})
 		add(text("TargetKeyId"), "")
 		if name != "CreateAlias" { // it must be allowed on the key that loses the name, too
 			add(alias, "")
@@ -181,14 +182,14 @@ func of(c *action.Call, k *model.KMSKey, action string) wire.Resource {
 
 // key returns the key that a request names by an id, an ARN or an alias.
 func key(c *action.Call, said *string) (*model.KMSKey, error) {
-	k := envelope.Find(c, c.Account, c.Region, val(said))
+	k := envelope.Find(c, c.Account, c.Region, ptr.Val(said))
 	if k != nil {
 		return k, nil
 	}
-	if name := val(said); strings.HasPrefix(name, "alias/") {
-		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, clip(name))
+	if name := ptr.Val(said); strings.HasPrefix(name, "alias/") {
+		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, apierr.Clip(name))
 	}
-	return nil, apierr.New("NotFoundException", "Key '%s' does not exist", clip(val(said)))
+	return nil, apierr.New("NotFoundException", "Key '%s' does not exist", apierr.Clip(ptr.Val(said)))
 }
 
 // own is key for a change that keys which the cloud manages do not take.
@@ -211,22 +212,6 @@ func lasting(c *action.Call, said *string) (*model.KMSKey, error) {
 
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 200 {
-		return string(r[:200]) + "..."
-	}
-	return s
 }
 
 // page takes a page out of rows that come in the order of their keys.

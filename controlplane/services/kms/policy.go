@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // policyName is what the one policy of a key is called.
@@ -27,7 +28,7 @@ func checkPolicy(text string) error {
 		return apierr.New("LimitExceededException", "The policy has %d bytes, and may have %d.", len(text), maxPolicy)
 	}
 	if _, err := policy.Parse(policy.Resource, text); err != nil {
-		return apierr.New("MalformedPolicyDocumentException", "The policy is not valid: %s", clip(err.Error()))
+		return apierr.New("MalformedPolicyDocumentException", "The policy is not valid: %s", apierr.Clip(err.Error()))
 	}
 	return nil
 }
@@ -43,7 +44,7 @@ func (a *API) putKeyPolicy(c *action.Call, in *kms.PutKeyPolicyRequest) (*kms.Pu
 	if err := checkPolicyName(in.PolicyName); err != nil {
 		return nil, err
 	}
-	if err := checkPolicy(val(in.Policy)); err != nil {
+	if err := checkPolicy(ptr.Val(in.Policy)); err != nil {
 		return nil, err
 	}
 	k, err := lasting(c, in.KeyId)
@@ -81,12 +82,12 @@ func withTags(tags model.Tags, more []*kms.Tag) (model.Tags, error) {
 	}
 	bad := func(format string, args ...any) error { return apierr.New("TagException", format, args...) }
 	for _, t := range more {
-		k, v := val(t.TagKey), val(t.TagValue)
+		k, v := ptr.Val(t.TagKey), ptr.Val(t.TagValue)
 		if k == "" || strings.HasPrefix(strings.ToLower(k), "aws:") {
-			return nil, bad("The tag key %q is not valid: it must not be empty, nor begin with aws:.", clip(k))
+			return nil, bad("The tag key %q is not valid: it must not be empty, nor begin with aws:.", apierr.Clip(k))
 		}
 		if utf8.RuneCountInString(k) > 128 || utf8.RuneCountInString(v) > 256 {
-			return nil, bad("The tag %q is too long: its key may have 128 characters, its value 256.", clip(k))
+			return nil, bad("The tag %q is too long: its key may have 128 characters, its value 256.", apierr.Clip(k))
 		}
 		out[k] = v
 	}
@@ -147,11 +148,11 @@ func (a *API) createGrant(c *action.Call, in *kms.CreateGrantRequest) (*kms.Crea
 	}
 	for _, p := range []*string{in.GranteePrincipal, in.RetiringPrincipal} {
 		if p != nil && !strings.HasPrefix(*p, "arn:") {
-			return nil, apierr.New("InvalidArnException", "%s is not the ARN of a principal.", clip(*p))
+			return nil, apierr.New("InvalidArnException", "%s is not the ARN of a principal.", apierr.Clip(*p))
 		}
 	}
 	row := model.KMSGrant{
-		ID: strings.TrimPrefix(ids.New("grant"), "grant-"), Key: k.ID, Owned: k.Owned, Name: val(in.Name), Grantee: val(in.GranteePrincipal), Retiring: val(in.RetiringPrincipal),
+		ID: strings.TrimPrefix(ids.New("grant"), "grant-"), Key: k.ID, Owned: k.Owned, Name: ptr.Val(in.Name), Grantee: ptr.Val(in.GranteePrincipal), Retiring: ptr.Val(in.RetiringPrincipal),
 		Operations: in.Operations, Created: c.Now(),
 	}
 	if in.Constraints != nil {
@@ -176,7 +177,7 @@ func usableForGrants(k *model.KMSKey) error {
 
 func toGrant(g *model.KMSGrant) *kms.GrantListEntry {
 	out := &kms.GrantListEntry{
-		KeyId: new("arn:aws:kms:" + g.Region + ":" + g.Account + ":key/" + g.Key), GrantId: &g.ID, Name: &g.Name, CreationDate: &g.Created,
+		KeyId: new(g.ARNOf("kms", "key/"+g.Key)), GrantId: &g.ID, Name: &g.Name, CreationDate: &g.Created,
 		GranteePrincipal: &g.Grantee, IssuingAccount: new("arn:aws:iam::" + g.Account + ":root"), Operations: g.Operations,
 	}
 	if g.Retiring != "" {
@@ -218,7 +219,7 @@ func (a *API) listGrants(c *action.Call, in *kms.ListGrantsRequest) (*kms.ListGr
 }
 
 func (a *API) listRetirableGrants(c *action.Call, in *kms.ListRetirableGrantsRequest) (*kms.ListGrantsResponse, error) {
-	return grants(c, "ListRetirableGrants", in.Limit, in.Marker, store.KMSGrants.List(c), func(g *model.KMSGrant) bool { return g.Retiring == val(in.RetiringPrincipal) })
+	return grants(c, "ListRetirableGrants", in.Limit, in.Marker, store.KMSGrants.List(c), func(g *model.KMSGrant) bool { return g.Retiring == ptr.Val(in.RetiringPrincipal) })
 }
 
 func removeGrant(c *action.Call, said, id *string) error {
@@ -226,9 +227,9 @@ func removeGrant(c *action.Call, said, id *string) error {
 	if err != nil {
 		return err
 	}
-	g := store.KMSGrants.Get(c, val(id))
+	g := store.KMSGrants.Get(c, ptr.Val(id))
 	if g == nil || g.Key != k.ID {
-		return apierr.New("NotFoundException", "Grant ID %s not found", clip(val(id)))
+		return apierr.New("NotFoundException", "Grant ID %s not found", apierr.Clip(ptr.Val(id)))
 	}
 	return store.KMSGrants.Delete(c.Tx, g.ID)
 }

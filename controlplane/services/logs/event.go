@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -71,7 +72,7 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 var token = regexp.MustCompile(`^[fb]/[0-9]{1,60}$`)
 
 func query(g *model.LogGroup, from, to, limit *int64, next *string) (model.LogQuery, error) {
-	q := model.LogQuery{Group: g.ID, From: max(val(from), g.Oldest(time.Now())), To: cmp.Or(val(to), math.MaxInt64), Limit: int(cmp.Or(val(limit), maxEvents))}
+	q := model.LogQuery{Group: g.ID, From: max(ptr.Val(from), g.Oldest(time.Now())), To: cmp.Or(ptr.Val(to), math.MaxInt64), Limit: int(cmp.Or(ptr.Val(limit), maxEvents))}
 	if next != nil {
 		if !token.MatchString(*next) {
 			return q, errToken
@@ -113,7 +114,7 @@ func (a *api) getEvents(c *action.Call, in *logs.GetLogEventsRequest) (*logs.Get
 		return nil, err
 	}
 	if q.Streams, q.To = []string{s.ID}, q.To-1; in.NextToken == nil { // this action leaves out its end time
-		q.Backward = !val(in.StartFromHead)
+		q.Backward = !ptr.Val(in.StartFromHead)
 	}
 	events, _, err := a.read(c, q, func(model.LogEvent) bool { return true })
 	if q.Backward {
@@ -138,7 +139,7 @@ func (a *api) filterEvents(c *action.Call, in *logs.FilterLogEventsRequest) (*lo
 	if len(in.LogStreamNames) > 0 && in.LogStreamNamePrefix != nil {
 		return nil, invalid("Give logStreamNames or logStreamNamePrefix, not both.")
 	}
-	p, err := parsePattern(val(in.FilterPattern))
+	p, err := parsePattern(ptr.Val(in.FilterPattern))
 	if err != nil {
 		return nil, invalid("Invalid filter pattern: %s.", err)
 	}
@@ -147,7 +148,7 @@ func (a *api) filterEvents(c *action.Call, in *logs.FilterLogEventsRequest) (*lo
 		return nil, err
 	}
 	names := map[string]*string{}
-	for _, s := range streamsOf(c, g, val(in.LogStreamNamePrefix)) {
+	for _, s := range streamsOf(c, g, ptr.Val(in.LogStreamNamePrefix)) {
 		if len(in.LogStreamNames) == 0 || slices.Contains(in.LogStreamNames, s.Name) {
 			names[s.ID], q.Streams = &s.Name, append(q.Streams, s.ID)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The limits of a group, as at AWS.
@@ -55,8 +56,8 @@ func putMetricFilter(c *action.Call, in *logs.PutMetricFilterRequest) (*logs.Put
 	}
 	t := in.MetricTransformations[0]
 	f := model.MetricFilter{
-		Name: *in.FilterName, Pattern: *in.FilterPattern, Created: c.Now(), Metric: model.Metric{Namespace: val(t.MetricNamespace), Name: val(t.MetricName)},
-		Value: val(t.MetricValue), Unit: val(t.Unit), Default: val(t.DefaultValue), HasDefault: t.DefaultValue != nil,
+		Name: *in.FilterName, Pattern: *in.FilterPattern, Created: c.Now(), Metric: model.Metric{Namespace: ptr.Val(t.MetricNamespace), Name: ptr.Val(t.MetricName)},
+		Value: ptr.Val(t.MetricValue), Unit: ptr.Val(t.Unit), Default: ptr.Val(t.DefaultValue), HasDefault: t.DefaultValue != nil,
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Dimensions)) {
 		if from := t.Dimensions[name]; !isName(name) || !isName(from) || from[0] != '$' {
@@ -103,7 +104,7 @@ func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest
 	for g := range groups {
 		for _, f := range g.Filters {
 			m := f.Metric
-			if strings.HasPrefix(f.Name, val(in.FilterNamePrefix)) && cmp.Or(val(in.MetricName), m.Name) == m.Name && cmp.Or(val(in.MetricNamespace), m.Namespace) == m.Namespace {
+			if strings.HasPrefix(f.Name, ptr.Val(in.FilterNamePrefix)) && cmp.Or(ptr.Val(in.MetricName), m.Name) == m.Name && cmp.Or(ptr.Val(in.MetricNamespace), m.Namespace) == m.Namespace {
 				all = append(all, toMetricFilter(g, f))
 			}
 		}
@@ -177,10 +178,10 @@ func putSubscriptionFilter(c *action.Call, in *logs.PutSubscriptionFilterRequest
 	if err != nil {
 		return nil, err
 	}
-	if eventbus.CheckWebhook(*in.DestinationArn) != nil || len(*in.DestinationArn)+len(val(in.RoleArn)) > 4096 {
+	if eventbus.CheckWebhook(*in.DestinationArn) != nil || len(*in.DestinationArn)+len(ptr.Val(in.RoleArn)) > 4096 {
 		return nil, invalid("The destination is a webhook: https://HOST/PATH, or arn:aws:mica:::webhook/https://HOST/PATH.")
 	}
-	return nil, setSubscription(c, g, *in.FilterName, model.LogSubscription{Name: *in.FilterName, Pattern: *in.FilterPattern, Destination: *in.DestinationArn, Role: val(in.RoleArn), Created: c.Now()})
+	return nil, setSubscription(c, g, *in.FilterName, model.LogSubscription{Name: *in.FilterName, Pattern: *in.FilterPattern, Destination: *in.DestinationArn, Role: ptr.Val(in.RoleArn), Created: c.Now()})
 }
 
 func deleteSubscriptionFilter(c *action.Call, in *logs.DeleteSubscriptionFilterRequest) (*logs.DeleteSubscriptionFilterResult, error) {
@@ -200,7 +201,7 @@ func describeSubscriptionFilters(c *action.Call, in *logs.DescribeSubscriptionFi
 		return nil, err
 	}
 	rows, next, err := page(store.Key(g.ID, "subscriptions"), in.Limit, in.NextToken, slices.Values(subscriptionsOf(g)), func(s model.LogSubscription) string { return s.Name },
-		func(s model.LogSubscription) bool { return strings.HasPrefix(s.Name, val(in.FilterNamePrefix)) })
+		func(s model.LogSubscription) bool { return strings.HasPrefix(s.Name, ptr.Val(in.FilterNamePrefix)) })
 	out := &logs.DescribeSubscriptionFiltersResponse{SubscriptionFilters: []*logs.SubscriptionFilter{}, NextToken: next}
 	for _, s := range rows {
 		x := &logs.SubscriptionFilter{FilterName: &s.Name, LogGroupName: &g.Name, FilterPattern: &s.Pattern, DestinationArn: &s.Destination, Distribution: new("ByLogStream"), CreationTime: new(s.Created.UnixMilli())}

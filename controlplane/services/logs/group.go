@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The limits: of an account in a region, and of a group.
@@ -31,7 +32,7 @@ var (
 
 // groupNamed returns the caller's group by the first of some names or ARNs that is given.
 func groupNamed(c *action.Call, names ...*string) (*model.LogGroup, error) {
-	if g := store.LogGroups.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, val(cmp.Or(names...))))); g != nil {
+	if g := store.LogGroups.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, ptr.Val(cmp.Or(names...))))); g != nil {
 		return g, nil
 	}
 	return nil, apierr.New("ResourceNotFoundException", "The specified log group does not exist.")
@@ -54,12 +55,12 @@ func createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs.CreateLo
 		return nil, invalid("The name of a log group has up to 512 letters, digits and characters of - . _ / #.")
 	case g != nil:
 		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log group already exists")
-	case val(in.KmsKeyId) != "", cmp.Or(val(in.LogGroupClass), "STANDARD") != "STANDARD":
+	case ptr.Val(in.KmsKeyId) != "", cmp.Or(ptr.Val(in.LogGroupClass), "STANDARD") != "STANDARD":
 		return nil, invalid("Log groups are of the class STANDARD here, and are not encrypted: leave out logGroupClass and kmsKeyId.")
 	case store.LogGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceededException", "The account has %d log groups, which is the most that it may have.", maxGroups)
 	}
-	return nil, putGroup(c, &model.LogGroup{ID: rand.Text(), Owned: owner(c), Name: *in.LogGroupName, Created: c.Now(), Tags: in.Tags})
+	return nil, putGroup(c, &model.LogGroup{ID: rand.Text(), Owned: c.Owner(), Name: *in.LogGroupName, Created: c.Now(), Tags: in.Tags})
 }
 
 func putGroup(c *action.Call, g *model.LogGroup) error {
@@ -128,9 +129,9 @@ func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLo
 }
 
 func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) (*logs.DescribeLogGroupsResponse, error) {
-	prefix := store.Key(c.Account, c.Region, val(in.LogGroupNamePrefix))
+	prefix := store.Key(c.Account, c.Region, ptr.Val(in.LogGroupNamePrefix))
 	rows, next, err := page(prefix, in.Limit, in.NextToken, store.LogGroups.Prefix(c, "name", prefix), func(g *model.LogGroup) string { return g.Name },
-		func(g *model.LogGroup) bool { return strings.Contains(g.Name, val(in.LogGroupNamePattern)) })
+		func(g *model.LogGroup) bool { return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) })
 	out := &logs.DescribeLogGroupsResponse{LogGroups: []*logs.LogGroup{}, NextToken: next}
 	for _, g := range rows {
 		x := &logs.LogGroup{
@@ -180,7 +181,7 @@ func (a *api) describeStreams(c *action.Call, in *logs.DescribeLogStreamsRequest
 	if err != nil {
 		return nil, err
 	}
-	byTime := val(in.OrderBy) == "LastEventTime"
+	byTime := ptr.Val(in.OrderBy) == "LastEventTime"
 	if byTime && in.LogStreamNamePrefix != nil {
 		return nil, invalid("Cannot order by LastEventTime with a logStreamNamePrefix.")
 	}
@@ -188,14 +189,14 @@ func (a *api) describeStreams(c *action.Call, in *logs.DescribeLogStreamsRequest
 	if err != nil {
 		return nil, err
 	}
-	all, keys := streamsOf(c, g, val(in.LogStreamNamePrefix)), map[string]string{}
+	all, keys := streamsOf(c, g, ptr.Val(in.LogStreamNamePrefix)), map[string]string{}
 	for _, s := range all {
 		key := []byte(s.Name + "\x00")
 		if byTime {
 			key = fmt.Appendf(nil, "%013d%s", extents[s.ID].Last, key)
 		}
 		for i := range key {
-			if val(in.Descending) {
+			if ptr.Val(in.Descending) {
 				key[i] = ^key[i]
 			}
 		}

@@ -89,7 +89,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return ""
 	}
 	name := nameIn(c, cmp.Or(member("LogGroupName"), member("LogGroupIdentifier"), member("ResourceArn")))
-	res := wire.Resource{ARN: (&model.LogGroup{Owned: owner(c), Name: name}).ARN(), Keys: map[string][]string{}}
+	res := wire.Resource{ARN: (&model.LogGroup{Owned: c.Owner(), Name: name}).ARN(), Keys: map[string][]string{}}
 	if member("ResourceArn") == "" {
 		res.ARN += ":log-stream:" + member("LogStreamName")
 	}
@@ -110,22 +110,13 @@ func Oldest(r store.Reader, stream string, now time.Time) int64 {
 	return store.LogGroups.Get(r, s.Group).Oldest(now)
 }
 
-func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
-
 // nameIn returns the name in the ARN of one of the caller's groups. Anything else is a name itself.
 func nameIn(c *action.Call, identifier string) string {
-	return strings.TrimSuffix(strings.TrimPrefix(identifier, (&model.LogGroup{Owned: owner(c)}).ARN()), ":*")
+	return strings.TrimSuffix(strings.TrimPrefix(identifier, (&model.LogGroup{Owned: c.Owner()}).ARN()), ":*")
 }
 
 func invalid(format string, args ...any) error {
 	return apierr.New("InvalidParameterException", format, args...)
-}
-
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 func page[R any](scope string, limit *int64, token *string, all iter.Seq[R], key func(R) string, match func(R) bool) ([]R, *string, error) {

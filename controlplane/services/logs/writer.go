@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Writer keeps events, and passes them through their group's filters.
@@ -52,7 +53,7 @@ func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
 func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error {
 	find := func(r store.Reader) (*model.LogGroup, *model.LogStream) {
 		g := store.LogGroups.First(r, "name", store.Key(owner.Account, owner.Region, group))
-		return g, store.LogStreams.First(r, "name", store.Key(val(g).ID, stream))
+		return g, store.LogStreams.First(r, "name", store.Key(ptr.Val(g).ID, stream))
 	}
 	g, s := find(db.Stale())
 	if g != nil && s == nil {

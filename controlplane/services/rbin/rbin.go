@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Register adds the actions to a registry.
@@ -74,8 +75,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	}
 	res := wire.Resource{ARN: arn(c, named), Keys: map[string][]string{}}
 	for _, t := range tags {
-		res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], val(t.Key))
-		res.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+		res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
+		res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 	}
 	if x := store.RetentionRules.Get(c, named); x != nil && x.OwnedBy(c.Account, c.Region) {
 		for k, v := range x.Tags {
@@ -86,7 +87,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 }
 
 func arn(c *action.Call, id string) string {
-	return "arn:aws:rbin:" + c.Region + ":" + c.Account + ":rule/" + id
+	return c.ARN("rbin", "rule/"+id)
 }
 
 // idOf returns the id of a rule by its ARN, or something that none has.
@@ -98,14 +99,6 @@ func invalid(format string, args ...any) error {
 
 func conflict(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "ConflictException", format, args...)
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 func find(c *action.Call, id string) (*model.RetentionRule, error) {
@@ -137,7 +130,7 @@ func changeable(x *model.RetentionRule, now time.Time) error {
 }
 
 func daysOf(p *rbin.RetentionPeriod) (int, error) {
-	days := val(p.RetentionPeriodValue)
+	days := ptr.Val(p.RetentionPeriodValue)
 	if days < 1 || days > maxDays {
 		return 0, invalid("A retention period of %d days is not between 1 and %d.", days, maxDays)
 	}
@@ -150,13 +143,13 @@ func pairs(of []*rbin.ResourceTag) ([]model.TagPair, error) {
 	}
 	var out []model.TagPair
 	for _, t := range of {
-		out = append(out, model.TagPair{Key: val(t.ResourceTagKey), Value: val(t.ResourceTagValue), AnyValue: t.ResourceTagValue == nil})
+		out = append(out, model.TagPair{Key: ptr.Val(t.ResourceTagKey), Value: ptr.Val(t.ResourceTagValue), AnyValue: t.ResourceTagValue == nil})
 	}
 	return out, nil
 }
 
 func unlockDays(l *rbin.LockConfiguration) (int, error) {
-	days := val(l.UnlockDelay.UnlockDelayValue)
+	days := ptr.Val(l.UnlockDelay.UnlockDelayValue)
 	if days < minUnlock || days > maxUnlock {
 		return 0, invalid("An unlock delay of %d days is not between %d and %d.", days, minUnlock, maxUnlock)
 	}
@@ -166,7 +159,7 @@ func unlockDays(l *rbin.LockConfiguration) (int, error) {
 func withTags(have model.Tags, more []*rbin.Tag) (model.Tags, error) {
 	out := have.Clone()
 	for _, t := range more {
-		out[val(t.Key)] = val(t.Value)
+		out[ptr.Val(t.Key)] = ptr.Val(t.Value)
 	}
 	if len(out) > maxTags {
 		return nil, invalid("The rule would have %d tags. It can have %d.", len(out), maxTags)
@@ -189,7 +182,7 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 	if *in.ResourceType == model.RetainVolumes && !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
-	x := &model.RetentionRule{ID: newID(), Owned: model.Owned{Account: c.Account, Region: c.Region}, Description: val(in.Description), ResourceType: *in.ResourceType, Created: c.Now()}
+	x := &model.RetentionRule{ID: newID(), Owned: c.Owner(), Description: ptr.Val(in.Description), ResourceType: *in.ResourceType, Created: c.Now()}
 	var err error
 	if x.Days, err = daysOf(in.RetentionPeriod); err != nil {
 		return nil, err
@@ -255,12 +248,12 @@ func listRules(c *action.Call, in *rbin.ListRulesRequest) (*rbin.ListRulesRespon
 	if err != nil {
 		return nil, err
 	}
-	most := min(max(int(val(in.MaxResults)), 0), maxPageSize)
+	most := min(max(int(ptr.Val(in.MaxResults)), 0), maxPageSize)
 	if most == 0 {
 		most = maxPageSize
 	}
 	out := &rbin.ListRulesResponse{Rules: []*rbin.RuleSummary{}}
-	for x := range store.RetentionRules.ByFrom(c, "owner", store.Key(c.Account, c.Region), val(in.NextToken)) {
+	for x := range store.RetentionRules.ByFrom(c, "owner", store.Key(c.Account, c.Region), ptr.Val(in.NextToken)) {
 		state, _ := lockState(x, c.Now())
 		if x.ResourceType != *in.ResourceType || in.LockState != nil && *in.LockState != state || slices.ContainsFunc(of, func(p model.TagPair) bool { return !names(x, p) }) {
 			continue

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // page is a request's page of a listing that has the account's own rows alone.
@@ -71,7 +72,7 @@ func (a *API) applied(c *action.Call) func(*quota.Quota) int {
 
 func (a *API) listServiceQuotas(c *action.Call, in *servicequotas.ListServiceQuotasRequest) (*servicequotas.ListServiceQuotasResponse, error) {
 	match := func(q *quota.Quota) bool {
-		return (in.QuotaCode == nil || q.Code() == *in.QuotaCode) && val(in.QuotaAppliedAtLevel) != servicequotas.AppliedLevelEnumRESOURCE
+		return (in.QuotaCode == nil || q.Code() == *in.QuotaCode) && ptr.Val(in.QuotaAppliedAtLevel) != servicequotas.AppliedLevelEnumRESOURCE
 	}
 	rows, next, err := a.list(c, listing{"ListServiceQuotas", *in.ServiceCode, in.MaxResults, in.NextToken, match, a.applied(c)})
 	return &servicequotas.ListServiceQuotasResponse{Quotas: rows, NextToken: next}, err

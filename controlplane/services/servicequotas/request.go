@@ -32,7 +32,7 @@ func (a *API) requestIncrease(c *action.Call, in *servicequotas.RequestServiceQu
 	var id [16]byte
 	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
 	row := &model.QuotaRequest{
-		ID: hex.EncodeToString(id[:]), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: q.Name, Wanted: wanted,
+		ID: hex.EncodeToString(id[:]), Owned: c.Owner(), Name: q.Name, Wanted: wanted,
 		Status: quota.Pending, By: c.Actor, Created: c.Now(), Updated: c.Now(),
 	}
 	return &servicequotas.RequestServiceQuotaIncreaseResponse{RequestedQuota: a.showRequest(c, row)}, quota.Ask(c.Tx, row)
@@ -53,7 +53,7 @@ func (a *API) showRequest(c *action.Call, row *model.QuotaRequest) *servicequota
 func (a *API) getRequested(c *action.Call, in *servicequotas.GetRequestedServiceQuotaChangeRequest) (*servicequotas.GetRequestedServiceQuotaChangeResponse, error) {
 	row := store.QuotaRequests.Get(c, *in.RequestId)
 	if row == nil || !row.OwnedBy(c.Account, c.Region) {
-		return nil, noSuch("The request failed because the specified quota request does not exist: %s.", clip(*in.RequestId))
+		return nil, noSuch("The request failed because the specified quota request does not exist: %s.", apierr.Clip(*in.RequestId))
 	}
 	return &servicequotas.GetRequestedServiceQuotaChangeResponse{RequestedQuota: a.showRequest(c, row)}, nil
 }

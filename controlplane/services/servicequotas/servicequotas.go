@@ -68,7 +68,7 @@ func (a *API) of(service string) ([]*quota.Quota, error) {
 		}
 	}
 	if len(out) == 0 {
-		return nil, noSuch("The request failed because the specified service does not exist: %s. ListServices has those that do.", clip(service))
+		return nil, noSuch("The request failed because the specified service does not exist: %s. ListServices has those that do.", apierr.Clip(service))
 	}
 	slices.SortFunc(out, func(x, y *quota.Quota) int { return strings.Compare(x.Code(), y.Code()) })
 	return out, nil
@@ -85,11 +85,11 @@ func (a *API) find(service, code string) (*quota.Quota, error) {
 			return q, nil
 		}
 	}
-	return nil, noSuch("The request failed because the specified service quota does not exist: %s.", clip(code))
+	return nil, noSuch("The request failed because the specified service quota does not exist: %s.", apierr.Clip(code))
 }
 
 func arn(c *action.Call, q *quota.Quota) string {
-	return "arn:aws:servicequotas:" + c.Region + ":" + c.Account + ":" + q.Service() + "/" + q.Code()
+	return c.ARN("servicequotas", q.Service()+"/"+q.Code())
 }
 
 // show is a quota with a limit, as the service answers.
@@ -99,20 +99,4 @@ func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota
 		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
 	return out
-}
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 100 {
-		return string(r[:100]) + "..."
-	}
-	return s
 }

@@ -16,10 +16,10 @@ import (
 
 // byARN returns the quota of the caller's that an ARN names.
 func (a *API) byARN(c *action.Call, said string) (*quota.Quota, error) {
-	rest, ok := strings.CutPrefix(said, "arn:aws:servicequotas:"+c.Region+":"+c.Account+":")
+	rest, ok := strings.CutPrefix(said, c.ARN("servicequotas", ""))
 	service, code, _ := strings.Cut(rest, "/")
 	if !ok {
-		return nil, noSuch("The request failed because the specified resource does not exist: %s.", clip(said))
+		return nil, noSuch("The request failed because the specified resource does not exist: %s.", apierr.Clip(said))
 	}
 	return a.find(service, code)
 }
@@ -48,7 +48,7 @@ func (a *API) tag(c *action.Call, in *servicequotas.TagResourceRequest) (*servic
 	return nil, a.retag(c, *in.ResourceARN, func(tags model.Tags) error {
 		for _, t := range in.Tags {
 			if *t.Key == "" || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") || utf8.RuneCountInString(*t.Key) > 128 || utf8.RuneCountInString(*t.Value) > 256 {
-				return invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", clip(*t.Key))
+				return invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
 			}
 			tags[*t.Key] = *t.Value
 		}

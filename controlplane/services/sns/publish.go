@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxMessage is SNS's limit, with the attributes.
@@ -32,10 +33,10 @@ func refusal(err error) error {
 }
 
 func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error) {
-	m, size := eventbus.Message{TopicARN: val(cmp.Or(in.TopicArn, in.TargetArn)), Subject: val(in.Subject), Message: *in.Message, MessageAttributes: map[string]eventbus.Attribute{}}, len(*in.Message)
+	m, size := eventbus.Message{TopicARN: ptr.Val(cmp.Or(in.TopicArn, in.TargetArn)), Subject: ptr.Val(in.Subject), Message: *in.Message, MessageAttributes: map[string]eventbus.Attribute{}}, len(*in.Message)
 	for name, a := range in.MessageAttributes {
-		value := cmp.Or(val(val(a).StringValue), base64.StdEncoding.EncodeToString(val(a).BinaryValue))
-		m.MessageAttributes[name], size = eventbus.Attribute{Type: val(val(a).DataType), Value: value}, size+len(name)+len(value)+len(val(val(a).DataType))
+		value := cmp.Or(ptr.Val(ptr.Val(a).StringValue), base64.StdEncoding.EncodeToString(ptr.Val(a).BinaryValue))
+		m.MessageAttributes[name], size = eventbus.Attribute{Type: ptr.Val(ptr.Val(a).DataType), Value: value}, size+len(name)+len(value)+len(ptr.Val(ptr.Val(a).DataType))
 	}
 	switch {
 	case m.TopicARN == "" || in.PhoneNumber != nil:
@@ -57,7 +58,7 @@ func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error)
 	if _, err := findTopic(c, m.TopicARN); err != nil {
 		return nil, err
 	}
-	id, err := eventbus.Publish(c.Tx, owner(c), m, texts)
+	id, err := eventbus.Publish(c.Tx, c.Owner(), m, texts)
 	return &sns.PublishResponse{MessageId: &id}, refusal(err)
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
@@ -63,21 +64,12 @@ func Register(r *wire.Registry[*action.Call], d Deps, alarms *alarm.Actions) {
 	addAlarmActions(alarms)
 }
 
-func owner(c *action.Call) model.Owned { return model.Owned{Account: c.Account, Region: c.Region} }
-
 func topicARN(c *action.Call, name string) string {
-	return "arn:aws:sns:" + c.Region + ":" + c.Account + ":" + name
+	return c.ARN("sns", name)
 }
 
 func invalid(format string, args ...any) error {
 	return apierr.New("InvalidParameter", "Invalid parameter: "+format, args...)
-}
-
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
 }
 
 // resources says which topic a request is about. Rights on a subscription are those on its topic.
@@ -85,7 +77,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	request := reflect.ValueOf(in).Elem()
 	said := func(member string) string {
 		if f := request.FieldByName(member); f.IsValid() {
-			return val(f.Interface().(*string))
+			return ptr.Val(f.Interface().(*string))
 		}
 		return ""
 	}
@@ -105,8 +97,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	}
 	if tags := request.FieldByName("Tags"); tags.IsValid() {
 		for _, t := range tags.Interface().([]*sns.Tag) {
-			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], val(t.Key))
-			out.Keys["aws:RequestTag/"+val(t.Key)] = []string{val(t.Value)}
+			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], ptr.Val(t.Key))
+			out.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 		}
 	}
 	if name == "Subscribe" {
@@ -118,7 +110,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 // findTopic returns a copy of a topic of the caller's.
 func findTopic(c *action.Call, arn string) (*model.Topic, error) {
 	t := store.Topics.Get(c, arn)
-	if t == nil || t.Owned != owner(c) {
+	if t == nil || t.Owned != c.Owner() {
 		return nil, apierr.WithStatus(404, "NotFound", "Topic does not exist")
 	}
 	next := *t
@@ -129,11 +121,11 @@ func findTopic(c *action.Call, arn string) (*model.Topic, error) {
 var topicName = regexp.MustCompile(`^[\w-]{1,256}$`)
 
 func createTopic(c *action.Call, in *sns.CreateTopicInput) (*sns.CreateTopicResponse, error) {
-	t := &model.Topic{ID: topicARN(c, *in.Name), Owned: owner(c), Attributes: map[string]string{}, Tags: model.Tags{}}
+	t := &model.Topic{ID: topicARN(c, *in.Name), Owned: c.Owner(), Attributes: map[string]string{}, Tags: model.Tags{}}
 	if !topicName.MatchString(*in.Name) {
 		return nil, invalid("Topic Name. It has up to 256 letters, digits, hyphens and underscores; there are no FIFO topics.")
 	}
-	if val(in.DataProtectionPolicy) != "" {
+	if ptr.Val(in.DataProtectionPolicy) != "" {
 		return nil, invalid("DataProtectionPolicy is not supported.")
 	}
 	for _, name := range slices.Sorted(maps.Keys(in.Attributes)) {
@@ -229,7 +221,7 @@ func topicAttributes(c *action.Call, in *sns.GetTopicAttributesInput) (*sns.GetT
 func setTopicAttribute(c *action.Call, in *sns.SetTopicAttributesInput) (*sns.SetTopicAttributesResult, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
-		err = setAttribute(t, *in.AttributeName, val(in.AttributeValue))
+		err = setAttribute(t, *in.AttributeName, ptr.Val(in.AttributeValue))
 	}
 	if err != nil {
 		return nil, err
@@ -239,7 +231,7 @@ func setTopicAttribute(c *action.Call, in *sns.SetTopicAttributesInput) (*sns.Se
 
 func addTags(t *model.Topic, tags []*sns.Tag) error {
 	for _, x := range tags {
-		key, value := val(x.Key), val(x.Value)
+		key, value := ptr.Val(x.Key), ptr.Val(x.Value)
 		if strings.HasPrefix(strings.ToLower(key), "aws:") || utf8.RuneCountInString(key) > 128 || utf8.RuneCountInString(value) > 256 {
 			return invalid("Tags. A key has up to 128 characters and does not begin with aws:, a value has up to 256.")
 		}

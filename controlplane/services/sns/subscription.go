@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func isMail(protocol string) bool { return protocol == "email" || protocol == "email-json" }
@@ -46,7 +47,7 @@ func (d Deps) checkEndpoint(protocol, endpoint string) error {
 func (d Deps) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeResponse, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
-		err = d.checkEndpoint(*in.Protocol, val(in.Endpoint))
+		err = d.checkEndpoint(*in.Protocol, ptr.Val(in.Endpoint))
 	}
 	if err != nil {
 		return nil, err
@@ -58,7 +59,7 @@ func (d Deps) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeR
 		}
 	}
 	answer := func(s *model.Subscription) *sns.SubscribeResponse {
-		if !s.Confirmed && !val(in.ReturnSubscriptionArn) {
+		if !s.Confirmed && !ptr.Val(in.ReturnSubscriptionArn) {
 			return &sns.SubscribeResponse{SubscriptionArn: new("pending confirmation")}
 		}
 		return &sns.SubscribeResponse{SubscriptionArn: &s.ID}
@@ -113,7 +114,7 @@ func confirm(c *action.Call, in *sns.ConfirmSubscriptionInput) (*sns.ConfirmSubs
 
 // findSubscription returns a copy of one of the caller's.
 func findSubscription(c *action.Call, arn string) (*model.Subscription, error) {
-	if s := store.Subscriptions.Get(c, arn); s != nil && s.Owned == owner(c) {
+	if s := store.Subscriptions.Get(c, arn); s != nil && s.Owned == c.Owner() {
 		return new(*s), nil
 	}
 	return nil, apierr.WithStatus(404, "NotFound", "Subscription does not exist")
@@ -180,7 +181,7 @@ func subscriptionAttributes(c *action.Call, in *sns.GetSubscriptionAttributesInp
 func setSubscriptionAttribute(c *action.Call, in *sns.SetSubscriptionAttributesInput) (*sns.SetSubscriptionAttributesResult, error) {
 	s, err := findSubscription(c, *in.SubscriptionArn)
 	if err == nil {
-		err = setDelivery(s, *in.AttributeName, val(in.AttributeValue))
+		err = setDelivery(s, *in.AttributeName, ptr.Val(in.AttributeValue))
 	}
 	if err != nil {
 		return nil, err

@@ -149,7 +149,7 @@ func tagged(c *action.Call, kind, id string) (*model.Parameter, error) {
 	name, _ := split(c, id)
 	p := find(c, name)
 	if p == nil {
-		return nil, apierr.New("InvalidResourceId", "The resource ID %s is not valid. Verify that you entered the correct ID and try again.", clip(id))
+		return nil, apierr.New("InvalidResourceId", "The resource ID %s is not valid. Verify that you entered the correct ID and try again.", apierr.Clip(id))
 	}
 	return p, nil
 }

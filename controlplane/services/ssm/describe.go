@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersRequest) (*ssm.DescribeParametersResult, error) {
@@ -33,13 +34,13 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 		return nil, err
 	}
 	found, next := wire.Take(p, rows(c, "", p.After()), func(p *model.Parameter) string { return p.Name },
-		func(p *model.Parameter) bool { return !val(in.Shared) && match(p) != nil })
+		func(p *model.Parameter) bool { return !ptr.Val(in.Shared) && match(p) != nil })
 	out := &ssm.DescribeParametersResult{Parameters: []*ssm.ParameterMetadata{}, NextToken: next}
 	for _, p := range found {
 		v := store.ParameterVersions.Get(c, versionID(p, p.Newest))
 		out.Parameters = append(out.Parameters, &ssm.ParameterMetadata{
 			Name: &p.Name, ARN: new(arn(p.Account, p.Region, p.Name)), Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By,
-			Description: text(v.Description), AllowedPattern: text(v.Pattern), Version: new(int64(v.Number)), Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
+			Description: ptr.NonZero(v.Description), AllowedPattern: ptr.NonZero(v.Pattern), Version: new(int64(v.Number)), Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
 		})
 	}
 	return out, nil
@@ -59,7 +60,7 @@ func compile(c *action.Call, filters []*ssm.ParameterStringFilter, known ...stri
 			key += ":"
 		}
 		if !slices.Contains(known, key) {
-			return nil, apierr.New("InvalidFilterKey", "The filter key %q is not valid here. Use one of %s.", clip(*f.Key), strings.Join(known, ", "))
+			return nil, apierr.New("InvalidFilterKey", "The filter key %q is not valid here. Use one of %s.", apierr.Clip(*f.Key), strings.Join(known, ", "))
 		}
 		if key == "Label" {
 			if labels != nil || len(f.Values) == 0 {
@@ -68,7 +69,7 @@ func compile(c *action.Call, filters []*ssm.ParameterStringFilter, known ...stri
 			labels = f.Values
 			continue
 		}
-		same, err := comparison(key, val(f.Option), f.Values)
+		same, err := comparison(key, ptr.Val(f.Option), f.Values)
 		if err != nil {
 			return nil, err
 		}
@@ -119,5 +120,5 @@ func comparison(key, option string, values []string) (func(have, want string) bo
 	case option == "Contains" && key == "Name":
 		return strings.Contains, nil
 	}
-	return nil, apierr.New("InvalidFilterOption", "The filter option %q is not valid for the key %s.", clip(option), key)
+	return nil, apierr.New("InvalidFilterOption", "The filter option %q is not valid for the key %s.", apierr.Clip(option), key)
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Value returns what a parameter says, the caller's own or a public one. It may be called with a
@@ -63,14 +65,14 @@ const ownKey = "alias/aws/ssm"
 // veiled is a parameter as somebody gets it who may not have asked for what is secret in it.
 func veiled(p *ssm.Parameter, open *bool) *ssm.Parameter {
 	out := *p
-	out.Value = veil(*p.Type, p.Value, store.Key(val(p.ARN), strconv.FormatInt(val(p.Version), 10)), open)
+	out.Value = veil(*p.Type, p.Value, store.Key(ptr.Val(p.ARN), strconv.FormatInt(ptr.Val(p.Version), 10)), open)
 	return &out
 }
 
 // veil returns a value, or for a secret one that is not to be opened a text that stands for it: the same for the same
 // version, and made of nothing secret.
 func veil(kind string, value *string, version string, open *bool) *string {
-	if kind != ssm.ParameterTypeSecureString || val(open) {
+	if kind != ssm.ParameterTypeSecureString || ptr.Val(open) {
 		return value
 	}
 	sum := sha256.Sum256([]byte(version))
@@ -136,7 +138,7 @@ func under(path, name string, recursive bool) bool {
 
 func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathRequest) (*ssm.GetParametersByPathResult, error) {
 	if !strings.HasPrefix(*in.Path, "/") {
-		return nil, invalid("The parameter path %q must begin with a slash.", clip(*in.Path))
+		return nil, invalid("The parameter path %q must begin with a slash.", apierr.Clip(*in.Path))
 	}
 	path := strings.TrimSuffix(*in.Path, "/") + "/"
 	p, err := page(c, "GetParametersByPath "+path, 10, in.MaxResults, in.NextToken)
@@ -151,7 +153,7 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 	if strings.HasPrefix(path, publicRoot) {
 		all = a.published(c, path)
 	}
-	found, next := wire.Take(p, all, func(p *ssm.Parameter) string { return *p.Name }, func(p *ssm.Parameter) bool { return under(path, *p.Name, val(in.Recursive)) })
+	found, next := wire.Take(p, all, func(p *ssm.Parameter) string { return *p.Name }, func(p *ssm.Parameter) bool { return under(path, *p.Name, ptr.Val(in.Recursive)) })
 	if found == nil {
 		found = []*ssm.Parameter{}
 	}
@@ -194,8 +196,8 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 			labels = []string{}
 		}
 		out.Parameters = append(out.Parameters, &ssm.ParameterHistory{
-			Name: &p.Name, Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By, Description: text(v.Description), Value: veil(p.Type, &v.Value, v.ID, in.WithDecryption),
-			AllowedPattern: text(v.Pattern), Version: new(int64(v.Number)), Labels: labels, Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
+			Name: &p.Name, Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By, Description: ptr.NonZero(v.Description), Value: veil(p.Type, &v.Value, v.ID, in.WithDecryption),
+			AllowedPattern: ptr.NonZero(v.Pattern), Version: new(int64(v.Number)), Labels: labels, Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
 		})
 	}
 	return out, nil
@@ -203,11 +205,3 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 
 // versions is how the keys of a parameter's versions begin.
 func versions(p *model.Parameter) string { return store.Key(p.ID, "") }
-
-// text is a member that is left out when there is nothing to say.
-func text(s string) *string {
-	if s == "" {
-		return nil
-	}
-	return &s
-}

@@ -33,9 +33,9 @@ func checkName(name string) error {
 	case !nameForm.MatchString(name) || strings.Contains(name, "//") || strings.HasSuffix(name, "/"),
 		strings.HasPrefix(first, "aws"), strings.HasPrefix(first, "ssm"):
 		return invalid("Parameter name %q: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive). If formed as a path, it can consist of "+
-			"sub-paths divided by slash symbol; each sub-path can be formed as a mix of letters, numbers and the following 3 symbols .-_", clip(name))
+			"sub-paths divided by slash symbol; each sub-path can be formed as a mix of letters, numbers and the following 3 symbols .-_", apierr.Clip(name))
 	case strings.Contains(name, "/") && name[0] != '/':
-		return invalid("Parameter name must be a fully qualified name: %q has a slash, so it must begin with one.", clip(name))
+		return invalid("Parameter name must be a fully qualified name: %q has a slash, so it must begin with one.", apierr.Clip(name))
 	case strings.Count(name, "/") > maxLevels:
 		return apierr.New("HierarchyLevelLimitExceededException", "The parameter name has %d levels. The most that it may have is %d.", strings.Count(name, "/"), maxLevels)
 	}
@@ -74,7 +74,7 @@ func versionID(p *model.Parameter, number int) string {
 }
 
 func notFound(said string) error {
-	return apierr.New("ParameterNotFound", "Parameter %s not found.", clip(said))
+	return apierr.New("ParameterNotFound", "Parameter %s not found.", apierr.Clip(said))
 }
 
 // version returns a parameter's version by its number or label; without a selector that is the
@@ -87,13 +87,13 @@ func version(c *action.Call, p *model.Parameter, selector string) (*model.Parame
 			if v := labelled(c, p, selector); v != nil {
 				return v, nil
 			}
-			return nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version label %s of %s. Verify the label and try again.", clip(selector), p.Name)
+			return nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version label %s of %s. Verify the label and try again.", apierr.Clip(selector), p.Name)
 		}
 		number = n
 	}
 	v := store.ParameterVersions.Get(c, versionID(p, number))
 	if v == nil {
-		return nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version %s of %s. Verify the version and try again.", clip(selector), p.Name)
+		return nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version %s of %s. Verify the version and try again.", apierr.Clip(selector), p.Name)
 	}
 	return v, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The limits on parameters (AWS General Reference, "Systems Manager endpoints and quotas").
@@ -39,8 +40,8 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 		if n := store.Parameters.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxParameters {
 			return nil, apierr.New("ParameterLimitExceeded", "You have %d parameters in this region, which is the most that an account may have. Delete those that you don't need.", n)
 		}
-		p = &model.Parameter{ID: store.Key(c.Account, c.Region, *in.Name), Owned: model.Owned{Account: c.Account, Region: c.Region}, Name: *in.Name, Type: *in.Type}
-	case !val(in.Overwrite):
+		p = &model.Parameter{ID: store.Key(c.Account, c.Region, *in.Name), Owned: c.Owner(), Name: *in.Name, Type: *in.Type}
+	case !ptr.Val(in.Overwrite):
 		return nil, apierr.New("ParameterAlreadyExists", "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
 	case in.Tags != nil:
 		return nil, invalid("Invalid request: tags and overwrite can't be used together. To create a parameter with tags, please remove overwrite flag. " +
@@ -79,7 +80,7 @@ func unsupported(in *ssm.PutParameterRequest, kind string) error {
 	case in.KeyId != nil && kind != ssm.ParameterTypeSecureString:
 		return invalid("KeyId is required for SecureString type parameter only.")
 	case in.KeyId != nil && *in.KeyId != ownKey && !strings.HasSuffix(*in.KeyId, ":"+ownKey):
-		return apierr.New("InvalidKeyId", "Parameters are sealed by the cloud's own key, %s, and not by %s. Leave KeyId out.", ownKey, clip(*in.KeyId))
+		return apierr.New("InvalidKeyId", "Parameters are sealed by the cloud's own key, %s, and not by %s. Leave KeyId out.", ownKey, apierr.Clip(*in.KeyId))
 	case in.Policies != nil && *in.Policies != "[]" && *in.Policies != "{}":
 		return invalid("Parameter policies are not supported yet. Leave Policies out.")
 	}
@@ -96,7 +97,7 @@ func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.Paramete
 		return nil, invalid("The value of a parameter must not be empty.")
 	}
 	var err error
-	if v.Tier, err = tier(val(in.Tier), was.Tier, len(v.Value)); err != nil {
+	if v.Tier, err = tier(ptr.Val(in.Tier), was.Tier, len(v.Value)); err != nil {
 		return nil, err
 	}
 	if err := matches(v.Pattern, v.Value); err != nil {
@@ -107,10 +108,10 @@ func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.Paramete
 		v.DataType = dataText
 	case dataImage:
 		if i := store.Images.Get(c, v.Value); !ids.Valid(ids.Image, v.Value) || i == nil || !i.VisibleTo(c.Account, c.Region) {
-			return nil, invalid("The value %q is not the id of an image that you can use, which the data type %s wants.", clip(v.Value), dataImage)
+			return nil, invalid("The value %q is not the id of an image that you can use, which the data type %s wants.", apierr.Clip(v.Value), dataImage)
 		}
 	default:
-		return nil, invalid("The data type %q is not supported. It can be %s or %s.", clip(v.DataType), dataText, dataImage)
+		return nil, invalid("The data type %q is not supported. It can be %s or %s.", apierr.Clip(v.DataType), dataText, dataImage)
 	}
 	return v, nil
 }
@@ -144,10 +145,10 @@ func matches(pattern, value string) error {
 	}
 	form, err := regexp.Compile(pattern)
 	if err != nil {
-		return apierr.New("InvalidAllowedPatternException", "The AllowedPattern is not a regular expression that is understood here: %s.", clip(strings.TrimPrefix(err.Error(), "error parsing regexp: ")))
+		return apierr.New("InvalidAllowedPatternException", "The AllowedPattern is not a regular expression that is understood here: %s.", apierr.Clip(strings.TrimPrefix(err.Error(), "error parsing regexp: ")))
 	}
 	if !form.MatchString(value) {
-		return apierr.New("ParameterPatternMismatchException", "Parameter value, cannot be validated against allowedPattern: %s", clip(pattern))
+		return apierr.New("ParameterPatternMismatchException", "Parameter value, cannot be validated against allowedPattern: %s", apierr.Clip(pattern))
 	}
 	return nil
 }
@@ -170,10 +171,10 @@ func withTags(tags model.Tags, more []*ssm.Tag) (model.Tags, error) {
 	out := tags.Clone()
 	for _, t := range more {
 		if *t.Key == "" || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return nil, invalid("The tag key %q is not valid: it must not be empty, nor begin with aws:.", clip(*t.Key))
+			return nil, invalid("The tag key %q is not valid: it must not be empty, nor begin with aws:.", apierr.Clip(*t.Key))
 		}
 		if utf8.RuneCountInString(*t.Key) > 128 || utf8.RuneCountInString(*t.Value) > 256 {
-			return nil, invalid("The tag %q is too long: its key may have 128 characters, its value 256.", clip(*t.Key))
+			return nil, invalid("The tag %q is too long: its key may have 128 characters, its value 256.", apierr.Clip(*t.Key))
 		}
 		out[*t.Key] = *t.Value
 	}

@@ -44,19 +44,3 @@ func Register(r *wire.Registry[*action.Call], deps Deps) *API {
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
-
-// val returns what p points to, or the zero value.
-func val[T any](p *T) (v T) {
-	if p != nil {
-		v = *p
-	}
-	return v
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 100 {
-		return string(r[:100]) + "..."
-	}
-	return s
-}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 var federatedName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,32}$`)
@@ -24,15 +25,15 @@ func getFederationToken(c *action.Call, in *sts.GetFederationTokenRequest) (*sts
 	if c.Identity.Session != nil {
 		return nil, apierr.WithStatus(403, "AccessDenied", "Cannot call GetFederationToken with session credentials")
 	}
-	if !federatedName.MatchString(text(in.Name)) {
+	if !federatedName.MatchString(ptr.Val(in.Name)) {
 		return nil, invalid("The Name has 2 to 32 letters, digits, and characters of +=,.@_-.")
 	}
 	s := action.Session{Federated: *in.Name, Issued: c.Now(), By: c.Identity.AccessKey, Tags: map[string]string{}}
 	for _, t := range in.Tags {
-		if t == nil || text(t.Key) == "" {
+		if t == nil || ptr.Val(t.Key) == "" {
 			return nil, invalid("A session tag needs a key.")
 		}
-		s.Tags[*t.Key] = text(t.Value)
+		s.Tags[*t.Key] = ptr.Val(t.Value)
 	}
 	if err := limit(c, &s, c.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
@@ -72,9 +73,9 @@ func vouch(ctx context.Context, issuers *issuer.Verifier, in *sts.AssumeRoleWith
 	if err != nil {
 		return nil, invalidToken("The ID Token provided is not a valid JWT. (You may see this error if you sent an Access Token)")
 	}
-	arn := strings.SplitN(text(in.RoleArn), ":", 6)
+	arn := strings.SplitN(ptr.Val(in.RoleArn), ":", 6)
 	if len(arn) != 6 {
-		return nil, invalid("%s is invalid", text(in.RoleArn))
+		return nil, invalid("%s is invalid", ptr.Val(in.RoleArn))
 	}
 	by := iam.IssuerOf(action.Of(ctx).Tx, arn[4], name)
 	if by == nil {
@@ -101,7 +102,7 @@ func vouch(ctx context.Context, issuers *issuer.Verifier, in *sts.AssumeRoleWith
 
 // assumeRoleWithWebIdentity gives out credentials of a role to somebody for whom an issuer vouches.
 func assumeRoleWithWebIdentity(c *action.Call, in *sts.AssumeRoleWithWebIdentityRequest) (*sts.AssumeRoleWithWebIdentityResponse, error) {
-	if !sessionName.MatchString(text(in.RoleSessionName)) {
+	if !sessionName.MatchString(ptr.Val(in.RoleSessionName)) {
 		return nil, invalid("The RoleSessionName has 2 to 64 letters, digits, and characters of +=,.@_-.")
 	}
 	t := c.Prepared.(*vouched)

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // How long temporary credentials last, in seconds.
@@ -25,16 +26,9 @@ var sessionName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,64}$`)
 
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
-func text(p *string) string {
-	if p == nil {
-		return ""
-	}
-	return *p
-}
-
 // assumeRole gives out credentials of a role, to whom it trusts.
 func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleResponse, error) {
-	if !sessionName.MatchString(text(in.RoleSessionName)) {
+	if !sessionName.MatchString(ptr.Val(in.RoleSessionName)) {
 		return nil, invalid("The RoleSessionName has 2 to 64 letters, digits, and characters of +=,.@_-.")
 	}
 	if len(in.ProvidedContexts) > 0 {
@@ -42,12 +36,12 @@ func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleRespo
 	}
 	keys, tags := map[string][]string{"sts:RoleSessionName": {*in.RoleSessionName}}, map[string]string{}
 	for _, t := range in.Tags {
-		if t == nil || text(t.Key) == "" {
+		if t == nil || ptr.Val(t.Key) == "" {
 			return nil, invalid("A session tag needs a key.")
 		}
-		tags[*t.Key] = text(t.Value)
+		tags[*t.Key] = ptr.Val(t.Value)
 		keys["aws:TagKeys"] = append(keys["aws:TagKeys"], *t.Key)
-		keys["aws:RequestTag/"+*t.Key] = []string{text(t.Value)}
+		keys["aws:RequestTag/"+*t.Key] = []string{ptr.Val(t.Value)}
 	}
 	for key, value := range map[string]*string{"sts:ExternalId": in.ExternalId, "sts:SourceIdentity": in.SourceIdentity} {
 		if value != nil {
@@ -90,10 +84,10 @@ func limit(c *action.Call, s *action.Session, account string, document *string, 
 	var arns []string
 	for _, p := range named {
 		if p != nil {
-			arns = append(arns, text(p.Arn))
+			arns = append(arns, ptr.Val(p.Arn))
 		}
 	}
-	if err := iam.CheckSession(c, account, text(document), arns); err != nil {
+	if err := iam.CheckSession(c, account, ptr.Val(document), arns); err != nil {
 		return err
 	}
 	if document != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Register adds the actions to a registry.
@@ -26,7 +27,7 @@ func Register(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetAccessKeyInfo", Resource: "access key", Partial: "no temporary keys"}, getKeyInfo)
 	r.ResourcesOf(sts.Service.Name, func(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		if in, ok := in.(*sts.GetFederationTokenRequest); ok {
-			return []wire.Resource{{ARN: "arn:aws:sts::" + c.Account + ":federated-user/" + text(in.Name)}}
+			return []wire.Resource{{ARN: "arn:aws:sts::" + c.Account + ":federated-user/" + ptr.Val(in.Name)}}
 		}
 		return nil // the others look at a role's trust policy themselves
 	})

@@ -65,7 +65,7 @@ type MetricQuery struct {
 
 // ARN is the alarm's.
 func (a *Alarm) ARN() string {
-	return "arn:aws:cloudwatch:" + a.Region + ":" + a.Account + ":alarm:" + a.Name
+	return a.ARNOf("cloudwatch", "alarm:"+a.Name)
 }
 
 // Does returns what is done when the alarm comes into a state.

@@ -295,7 +295,7 @@ func BootID(instance string, epoch int64) string { return fmt.Sprintf("%s/%d", i
 
 // ARN names the instance.
 func (i *Instance) ARN() string {
-	return "arn:aws:ec2:" + i.Region + ":" + i.Account + ":instance/" + i.ID
+	return i.ARNOf("ec2", "instance/"+i.ID)
 }
 
 // Effective returns what the instance should be once the end of its present boot is

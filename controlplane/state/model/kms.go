@@ -33,7 +33,7 @@ type KMSMaterial struct {
 
 // ARN names the key in the whole cloud.
 func (k *KMSKey) ARN() string {
-	return "arn:aws:kms:" + k.Region + ":" + k.Account + ":key/" + k.ID
+	return k.ARNOf("kms", "key/"+k.ID)
 }
 
 // KMSAlias is a name of a key.
@@ -46,7 +46,7 @@ type KMSAlias struct {
 }
 
 // ARN names the alias in the whole cloud.
-func (a *KMSAlias) ARN() string { return "arn:aws:kms:" + a.Region + ":" + a.Account + ":" + a.Name }
+func (a *KMSAlias) ARN() string { return a.ARNOf("kms", a.Name) }
 
 // KMSGrant lets a principal use a key.
 type KMSGrant struct {

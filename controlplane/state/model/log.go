@@ -39,7 +39,7 @@ const ConsoleGroup = "/mica/console"
 
 // ARN is the group's, without the :* that some answers add.
 func (g *LogGroup) ARN() string {
-	return "arn:aws:logs:" + g.Region + ":" + g.Account + ":log-group:" + g.Name
+	return g.ARNOf("logs", "log-group:"+g.Name)
 }
 
 // Oldest is the time of the oldest events that the group keeps, in milliseconds since 1970.

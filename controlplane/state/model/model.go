@@ -12,6 +12,8 @@ import (
 	"net/netip"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Owned is what every row of a user carries from the start.
@@ -23,6 +25,11 @@ type Owned struct {
 // OwnedBy reports whether a row is an account's, in a region.
 func (o Owned) OwnedBy(account, region string) bool {
 	return o.Account == account && o.Region == region
+}
+
+// ARNOf returns the ARN of one of the owner's resources.
+func (o Owned) ARNOf(service, resource string) string {
+	return arn.Of(service, o.Region, o.Account, resource)
 }
 
 // Tags are a resource's own, by key.

@@ -99,7 +99,7 @@ func parseForm(r *http.Request, body []byte) (url.Values, error) {
 	}
 	kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";")
 	if kind = strings.TrimSpace(kind); kind != "" && !strings.EqualFold(kind, "application/x-www-form-urlencoded") {
-		return nil, apierr.New("MalformedQueryString", "The body must be a form (application/x-www-form-urlencoded), not %q.", clip(kind))
+		return nil, apierr.New("MalformedQueryString", "The body must be a form (application/x-www-form-urlencoded), not %q.", apierr.Clip(kind))
 	}
 	inBody, err := url.ParseQuery(string(body))
 	if err != nil {

@@ -134,11 +134,3 @@ func Choose(of []*Service, r *Request) *Service {
 	}
 	return of[0]
 }
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if len(s) > 100 {
-		return strings.ToValidUTF8(s[:100], "") + "..."
-	}
-	return s
-}

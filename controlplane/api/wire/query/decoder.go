@@ -116,7 +116,7 @@ func (d *Decoder) value(n *Node, kind Kind) (string, bool) {
 }
 
 func (d *Decoder) invalid(n *Node, want string) {
-	d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. %s", clip(n.Value), n.Path, want))
+	d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path, want))
 }
 
 // String reads a string, nil if it is empty. It must be UTF-8 that XML can carry back.
@@ -166,7 +166,7 @@ func (d *Decoder) Enum(n *Node, allowed []string) *string {
 		}
 	}
 	if n.Name == "Attribute" {
-		d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", clip(*s)))
+		d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", apierr.Clip(*s)))
 		return nil
 	}
 	if n.Kind != Form {

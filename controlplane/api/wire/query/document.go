@@ -67,7 +67,7 @@ func ParseJSON(body []byte) (*Node, error) {
 
 // SerializationException is what AWS's services answer to documents that they cannot read.
 func malformed(why string) error {
-	return apierr.New("SerializationException", "The request's body is malformed: %s.", clip(why))
+	return apierr.New("SerializationException", "The request's body is malformed: %s.", apierr.Clip(why))
 }
 
 type jsonParser struct {
@@ -173,7 +173,7 @@ func (n *Node) child(name string) *Node {
 func (n *Node) add(k *Node) error {
 	if n.Kind == Map {
 		if n.index[k.Name] != nil {
-			return fmt.Errorf("%q is there twice", clip(k.Name))
+			return fmt.Errorf("%q is there twice", apierr.Clip(k.Name))
 		}
 		if n.index == nil {
 			n.index = map[string]*Node{}

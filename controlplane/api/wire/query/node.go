@@ -56,7 +56,7 @@ func Parse(form url.Values) (*Node, error) {
 	root := &Node{}
 	for _, name := range names {
 		if len(form[name]) != 1 {
-			return nil, apierr.New("MalformedQueryString", "The parameter %s was given %d times.", clip(name), len(form[name]))
+			return nil, apierr.New("MalformedQueryString", "The parameter %s was given %d times.", apierr.Clip(name), len(form[name]))
 		}
 		if err := root.insert(name, form[name][0]); err != nil {
 			return nil, err
@@ -106,13 +106,5 @@ func (n *Node) blank() bool {
 }
 
 func unknown(name string) error {
-	return apierr.New("UnknownParameter", "The parameter %s is not recognized.", clip(name))
-}
-
-// clip bounds what a message repeats of a client's input.
-func clip(s string) string {
-	if len(s) > 100 {
-		return strings.ToValidUTF8(s[:100], "") + "..."
-	}
-	return s
+	return apierr.New("UnknownParameter", "The parameter %s is not recognized.", apierr.Clip(name))
 }
