@@ -29,16 +29,10 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/services/cloudtrail"
-	"github.com/micacloud/mica/controlplane/services/cloudwatch"
-	"github.com/micacloud/mica/controlplane/services/ebsdirect"
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/services/eventbridge"
-	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/logs"
-	"github.com/micacloud/mica/controlplane/services/sns"
-	"github.com/micacloud/mica/controlplane/services/ssm"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -144,18 +138,24 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	parts, err := assembly.New(assembly.Config{
 		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
 		Callers: server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
-		Services: services.Deps{EC2: ec2.Deps{
-			Regions: s.regions(), Types: types, PublicPool: cfg.pool, Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
-			Placement: cfg.policy(), Quotas: cfg.quotas, RequireTokens: cfg.Metadata == "required",
-			ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
-		}, SSM: ssm.Deps{Publisher: cfg.AccountID}, CloudTrail: cloudtrail.Deps{Lookup: s.lookupCalls}, Events: eventbridge.Deps{Target: targets.Check}, Keys: s.keys, EBS: ebsdirect.Deps{Command: s.dispatch.Command, Keys: s.keys},
-			CloudWatch: cloudwatch.Deps{Metrics: samples}, Logs: lines, SNS: sns.Deps{Mail: cfg.mailer != nil, Operator: cfg.AccountID}},
+		Services: services.Config{
+			Env: kit.Env{
+				Operator: cfg.AccountID, Keys: s.keys, Metrics: samples, Mail: cfg.mailer != nil,
+				CheckTarget: targets.Check, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
+			},
+			EC2: ec2.Deps{
+				Regions: s.regions(), Types: types, PublicPool: cfg.pool, Placement: cfg.policy(), Quotas: cfg.quotas,
+				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
+				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
+			},
+			Logs: lines,
+		},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})
 	if err != nil {
 		return err
 	}
-	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Registry
+	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Services.Registry
 	s.admin = server.NewAdmin(s.log)
 	s.operator = &adminapi.API{
 		Backups:   s.newBackups(),
@@ -164,7 +164,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		RecentLog: func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) }, Programs: s.dispatch.Programs,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut,
 		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {
-			return services.Explain(parts.Registry, v, cfg.regionNames(), services.Question{Who: who, Action: action, Resource: resource, Given: given})
+			return services.Explain(parts.Services.Registry, v, cfg.regionNames(), services.Question{Who: who, Action: action, Resource: resource, Given: given})
 		},
 		Access: adminapi.Access{Region: cfg.regions[0].Name, Endpoint: s.endpoint(), AccessKey: id, SecretKey: secret, Account: cfg.AccountID},
 	}
@@ -278,7 +278,7 @@ func (s *serverProcess) ensureAccount(tx *store.Tx, account string) error {
 }
 
 func (s *serverProcess) frontConfig() server.Config {
-	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Access: &iam.Access{}, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
+	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
 	if s.cluster != nil {
 		cfg.Cluster = s.cluster
 	}

@@ -7,13 +7,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
-	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // gauges returns a control loop that writes, each minute, the metrics that follow from the state.
-func gauges(to metric.Store) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
+func gauges(to metric.Store, services []kit.Service) func(context.Context, store.DB, string, time.Time) (time.Duration, error) {
 	return func(_ context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 		if to == nil {
 			return 0, nil
@@ -24,7 +24,11 @@ func gauges(to metric.Store) func(context.Context, store.DB, string, time.Time) 
 			all = append(all, metric.Series{Owner: owner, Metric: m, Unit: "Count", Source: "state", Samples: []metric.Sample{metric.One(minute, float64(value))}})
 		}
 		statusChecks(db.Stale(), set)
-		autoscaling.Gauges(db.Stale(), set)
+		for _, s := range services {
+			if s.Gauges != nil {
+				s.Gauges(db.Stale(), set)
+			}
+		}
 		for some := range slices.Chunk(all, 10_000) {
 			if err := to.Put(some); err != nil {
 				return 0, err

@@ -1,13 +1,8 @@
-// Package services has the list of AWS services that Mica answers. A new one is a folder of
-// handlers with a Register function, and a line here: the front, the laws of package conformance,
-// the import law and the coverage page follow from the registry.
+// Package services lists the AWS services that Mica answers. A new service is a folder with a constructor, and a line
+// in New; [kit] describes how to write one.
 package services
 
 import (
-	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
@@ -19,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/eventbridge"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kms"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/rbin"
@@ -26,54 +22,36 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sns"
 	"github.com/micacloud/mica/controlplane/services/ssm"
 	"github.com/micacloud/mica/controlplane/services/sts"
-	"github.com/micacloud/mica/internal/seal"
 )
 
-// Deps is what the services need besides the store.
-type Deps struct {
+// Config is the services' environment, and the parts of it whose types belong to one service.
+type Config struct {
+	kit.Env
 	EC2 ec2.Deps
-	SSM ssm.Deps
-	// Keys seal what is secret in the state.
-	Keys *seal.Keyring
-
-	CloudTrail cloudtrail.Deps
-	CloudWatch cloudwatch.Deps
-	Events     eventbridge.Deps
-	EBS        ebsdirect.Deps
-	Logs       *logs.Writer
-	SNS        sns.Deps
+	// Logs stores log events. Hosts write to it too. If it is nil, no events are accepted.
+	Logs *logs.Writer
 }
 
-// New returns a registry with all actions of all services.
-func New(d Deps) *wire.Registry[*action.Call] {
-	r := wire.NewRegistry[*action.Call]()
-	d.EC2.Keys = d.Keys
-	if d.CloudWatch.Actions == nil {
-		d.CloudWatch.Actions = new(alarm.Actions)
-	}
-	d.EC2.Parameter = ssm.Register(r, d.SSM).Value
-	ec2.Register(r, d.EC2)
-	iam.Register(r)
-	instanceconnect.Register(r)
-	kms.Register(r, d.Keys)
-	sts.Register(r)
-	cloudwatch.Register(r, d.CloudWatch)
-	logs.Register(r, d.Logs)
-	cloudtrail.Register(r, d.CloudTrail)
-	eventbridge.Register(r, d.Events)
-	servicequotas.Register(r, &quota.Limits{All: ec2.Quotas(), Cloud: d.EC2.Quotas})
-	ebsdirect.Register(r, d.EBS)
-	rbin.Register(r)
-	dlm.Register(r)
-	acm.Register(r)
-	sns.Register(r, d.SNS, d.CloudWatch.Actions)
-	elbv2.Register(r, elbv2.Nodes{PublicPool: d.EC2.PublicPool, Regions: d.EC2.Regions}, d.EC2.Parameter)
-	autoscaling.Register(r, d.CloudWatch.Actions, d.CloudWatch.Metrics)
-	return r
-}
-
-// Market returns the control loop of Spot requests and fleets.
-func Market(d Deps) ec2.Market {
-	d.EC2.Keys, d.EC2.Parameter = d.Keys, ssm.Register(wire.NewRegistry[*action.Call](), d.SSM).Value
-	return ec2.NewMarket(d.EC2)
+// New installs all services.
+func New(c Config) *kit.Env {
+	return kit.Install(c.Env,
+		acm.New,
+		autoscaling.New,
+		cloudtrail.New,
+		cloudwatch.New,
+		dlm.New,
+		ebsdirect.New,
+		ec2.With(c.EC2),
+		elbv2.With(c.EC2.Regions, c.EC2.PublicPool),
+		eventbridge.New,
+		iam.New,
+		instanceconnect.New,
+		kms.New,
+		logs.With(c.Logs),
+		rbin.New,
+		servicequotas.With(c.EC2.Quotas),
+		sns.New,
+		ssm.New,
+		sts.New,
+	)
 }

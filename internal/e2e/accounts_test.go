@@ -46,7 +46,7 @@ func TestAccountsAreApart(t *testing.T) {
 			return said.String()
 		},
 	}
-	registry := services.New(services.Deps{})
+	registry := services.New(services.Config{}).Registry
 	w.First, w.Second = caller(t, m, registry), caller(t, other, registry)
 	for call, form := range map[string]url.Values{
 		"CreateKeyPair":       {"KeyName": {w.KeyName}, "KeyType": {"ed25519"}},

@@ -51,7 +51,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"issuer="+site.URL, fmt.Sprintf("thumbprint=%x", sha1.Sum(site.Certificate().Raw)), "token="+token,
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
-	for a := range services.New(services.Deps{}).Actions() {
+	for a := range services.New(services.Config{}).Registry.Actions() {
 		if a.Service != "ec2" && a.Name != "ConfirmSubscription" { // its token comes by mail: TestPeopleAreNotified
 			wantCalled(a.Of.Signs, a.Name)
 		}

@@ -129,12 +129,12 @@ func (s *server) assemble(p *process) {
 	parts, err := assembly.New(assembly.Config{
 		Node: p.node, Log: log, Now: s.now, Hosts: d, Ensure: s.c.ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region}, Log: log}, Callers: anyone{},
-		Services: services.Deps{EC2: ec2.Deps{
+		Services: services.Config{EC2: ec2.Deps{
 			Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}}}, Types: s.c.types, PublicPool: s.c.pool, Console: d.Console,
 		}},
 	})
 	s.c.must(err)
-	p.registry, p.front = parts.Registry, parts.Front
+	p.registry, p.front = parts.Services.Registry, parts.Front
 
 	ctx, cancel := context.WithCancel(context.Background())
 	p.cancel = cancel

@@ -23,6 +23,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/hostnet"
@@ -39,8 +41,8 @@ type cloud struct {
 }
 
 func newCloud(t *rapid.T) *cloud {
-	c := &cloud{db: store.NewMemory(), reg: wire.NewRegistry[*action.Call](wire.EC2)}
-	ec2.Register(c.reg, ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}}})
+	deps := ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}}}
+	c := &cloud{db: store.NewMemory(), reg: kit.Install(kit.Env{}, iam.New, ec2.With(deps)).Registry}
 	err := c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		return ec2.EnsureAccountNetwork(tx, account, region, []string{zone})
 	})

@@ -3,7 +3,7 @@
 // operator keeps a copy.
 //
 // All servers of a cluster have the same keys. A server has one Keyring, which cmd/mica opens and gives
-// to what needs it (services.Deps.Keys, for actions). Its owner does this:
+// to what needs it (kit.Env.Keys, for actions). Its owner does this:
 //
 //	row.Secret, err = keys.Seal([]byte(secret), "access-key/"+row.ID) // within a transaction, too
 //	secret, err := keys.Open(row.Secret, "access-key/"+row.ID)

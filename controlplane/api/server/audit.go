@@ -31,7 +31,7 @@ func (c *exchange) audit(e *apierr.Error, answer []byte) {
 	if !to.Wants(reads, refused) {
 		return
 	}
-	call := trail.Call{Who: c.who, Signs: c.service.Signs, Action: c.action.Name, Reads: !c.action.Mutates, Request: c.request, ID: c.id}
+	call := trail.Call{Who: c.who, Signs: c.service.Signs, Action: c.action.Name, Reads: !c.action.Mutates, Request: c.request, ID: c.id, Sensitive: c.action.Sensitive}
 	if e != nil {
 		call.Code, call.Message = e.Code, e.Message
 	} else if c.action.Mutates {

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -58,8 +59,8 @@ type fixture struct {
 func newFixture(t testing.TB, cfg Config) *fixture {
 	t.Helper()
 	f := &fixture{db: store.NewMemory(), log: new(bytes.Buffer)}
-	r := wire.NewRegistry[*action.Call](wire.EC2, wire.STS)
-	sts.Register(r)
+	r := kit.Install(kit.Env{}, sts.New).Registry
+	r.Add(wire.EC2)
 	wire.Handle(r, wire.Spec{Name: "ImportKeyPair", Mutates: true, Resource: "key-pair"}, f.importKeyPair)
 	wire.Handle(r, wire.Spec{Name: "DescribeKeyPairs"}, f.describeKeyPairs)
 	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true}, f.runInstances)

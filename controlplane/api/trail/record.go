@@ -22,10 +22,12 @@ type Call struct {
 	Action  string
 	Reads   bool // it changes nothing
 	Request *protocol.Request
-	ID      string // the request's
-	Code    string // of the error, empty if it succeeded
-	Message string
-	Answer  []byte // its beginning, where the ids are of what was made; nil for calls that read
+	// Sensitive is a member of the request whose values are hidden.
+	Sensitive string
+	ID        string // the request's
+	Code      string // of the error, empty if it succeeded
+	Message   string
+	Answer    []byte // its beginning, where the ids are of what was made; nil for calls that read
 }
 
 // Record is an event in CloudTrail's format (CloudTrail user guide, "CloudTrail record contents").
@@ -109,7 +111,7 @@ func record(c *Call, at time.Time) *Record {
 	}
 	found := resources{}
 	if tree, err := c.Request.Tree(); err == nil {
-		out.Parameters = found.parameters(tree, c.Signs+":"+c.Action)
+		out.Parameters = found.parameters(tree, c.Sensitive)
 	}
 	for made := range idsIn(c.Answer) {
 		found.add("", string(made))
@@ -147,9 +149,6 @@ const (
 
 // secret names parameters whose values are nobody's to read.
 var secret = regexp.MustCompile(`(?i)(userdata|password|secret|privatekey|plaintext|sessiontoken|identitytoken|samlassertion|authenticationcode|serialnumbercode|securitytoken|ciphertextblob|rawmessage|headerparameters|querystringparameters)`)
-
-// secretValues are actions whose values are all secrets, by the parameter that has them.
-var secretValues = map[string]string{"ssm:PutParameter": "Value", "events:PutTargets": "Arn", "sns:Subscribe": "Endpoint", "sns:ConfirmSubscription": "Token", "logs:PutSubscriptionFilter": "destinationArn"}
 
 // ids are what EC2's resources are called.
 var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)
@@ -229,8 +228,8 @@ func (r *resources) add(kind, name string) {
 }
 
 // parameters are a request's as CloudTrail shows them: JSON with names that begin in lower case.
-func (r *resources) parameters(tree *query.Node, of string) json.RawMessage {
-	v := r.value(tree, of)
+func (r *resources) parameters(tree *query.Node, sensitive string) json.RawMessage {
+	v := r.value(tree, sensitive)
 	if m, ok := v.(map[string]any); ok && len(m) == 0 {
 		return nil
 	}
@@ -241,8 +240,8 @@ func (r *resources) parameters(tree *query.Node, of string) json.RawMessage {
 	return b
 }
 
-func (r *resources) value(n *query.Node, of string) any {
-	if secret.MatchString(n.Name) || n.Name != "" && n.Name == secretValues[of] {
+func (r *resources) value(n *query.Node, sensitive string) any {
+	if secret.MatchString(n.Name) || n.Name != "" && n.Name == sensitive {
 		return hidden
 	}
 	kids := n.Kids()
@@ -265,13 +264,13 @@ func (r *resources) value(n *query.Node, of string) any {
 	if n.Kind == query.List || n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "" {
 		out := []any{}
 		for _, k := range kids {
-			out = append(out, r.value(k, of))
+			out = append(out, r.value(k, sensitive))
 		}
 		return out
 	}
 	out := map[string]any{}
 	for _, k := range kids {
-		out[strings.ToLower(k.Name[:min(1, len(k.Name))])+k.Name[min(1, len(k.Name)):]] = r.value(k, of)
+		out[strings.ToLower(k.Name[:min(1, len(k.Name))])+k.Name[min(1, len(k.Name)):]] = r.value(k, sensitive)
 	}
 	return out
 }

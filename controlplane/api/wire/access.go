@@ -1,5 +1,7 @@
 package wire
 
+import "slices"
+
 // Access is what a call is about to do, as policies speak of it.
 type Access struct {
 	Action string // ec2:RunInstances
@@ -16,6 +18,16 @@ type Resource struct {
 	// Keys are the condition keys that policies can look at with this resource, such as
 	// aws:ResourceTag/team or ec2:InstanceType.
 	Keys map[string][]string
+}
+
+// With returns the resource with a condition key. Empty values are dropped, and a key without values is not set.
+func (r Resource) With(key string, values ...string) Resource {
+	values = slices.DeleteFunc(slices.Clone(values), func(v string) bool { return v == "" })
+	if len(values) > 0 {
+		r.Keys = cloneKeys(r.Keys)
+		r.Keys[key] = values
+	}
+	return r
 }
 
 // ResourcesOf says what the requests of a service's actions are about. The function gets the
@@ -37,15 +49,20 @@ func Resources[C, In any, PIn interface {
 	}
 }
 
-// Resources returns what a request of an action is about.
+// Resources returns the resources of a request, with the condition keys of their tags and of the request's tags.
 func (r *Registry[C]) Resources(a *Action[C], c C, in Input) []Resource {
+	var all []Resource
 	if a.resources != nil {
-		return a.resources(c, in)
+		all = a.resources(c, in)
+	} else if of := r.about[a.Of.Name]; of != nil {
+		all = of(c, a.Name, in)
 	}
-	if of := r.about[a.Of.Name]; of != nil {
-		return of(c, a.Name, in)
+	if len(all) == 0 {
+		all = []Resource{{ARN: "*"}}
 	}
-	return nil
+	all = r.WithResourceTags(c, all)
+	setRequestTags(a.Of, in, all)
+	return all
 }
 
 // SaysResources reports whether a service has said what its requests are about.

@@ -46,6 +46,8 @@ type Input interface {
 type Action[C any] struct {
 	Spec
 	Of *Service
+	// Sensitive is a member whose values the audit trail hides, or empty.
+	Sensitive string
 
 	newInput func() Input
 	check    func(Input) error
@@ -65,11 +67,15 @@ type Registry[C any] struct {
 	signs    map[string][]*Service // by the name in a signature
 	actions  map[string]*Action[C] // by service and name
 	about    map[string]func(C, string, Input) []Resource
+	tags     map[string]tagSource[C] // by the service's name in ARNs
 }
 
 // NewRegistry returns a registry without actions.
 func NewRegistry[C any](services ...*Service) *Registry[C] {
-	r := &Registry[C]{services: map[string]*Service{}, signs: map[string][]*Service{}, actions: map[string]*Action[C]{}, about: map[string]func(C, string, Input) []Resource{}}
+	r := &Registry[C]{
+		services: map[string]*Service{}, signs: map[string][]*Service{}, actions: map[string]*Action[C]{},
+		about: map[string]func(C, string, Input) []Resource{}, tags: map[string]tagSource[C]{},
+	}
 	for _, s := range services {
 		r.Add(s)
 	}
@@ -170,6 +176,11 @@ func DryRun[C, In any, PIn interface {
 	Input
 }](r *Registry[C], name string, try func(C, *In) error) {
 	r.must(name).try = func(c C, in Input) error { return try(c, (*In)(in.(PIn))) }
+}
+
+// Sensitive hides the values of one member of a registered action in the audit trail.
+func (r *Registry[C]) Sensitive(s *Service, action, member string) {
+	r.must(key(s.Name, action)).Sensitive = member
 }
 
 func (r *Registry[C]) must(name string) *Action[C] {

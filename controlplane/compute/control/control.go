@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -33,28 +34,11 @@ type Control struct {
 	// not been heard for its lease and more; nil is never.
 	Fenced func(host string) bool
 	// Services are the loops of services, besides control's own.
-	Services []Loop
+	Services []reconcile.Loop
 	// Placement is the operator's policy for the hosts.
 	Placement scheduler.Policy
 	// Now is this server's wall clock; nil is time.Now.
 	Now func() time.Time
-}
-
-// Loop is something that time brings: which keys there are, and what to do with one.
-type Loop struct {
-	Name string
-	Keys func(v store.View) iter.Seq[string]
-	// Do does what is due of a key. A positive duration asks to be called again after it; else the next
-	// look at all keys, or Hint, tells.
-	Do func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error)
-	// Hint passes on the keys for which a written row may have made something due, so that they need
-	// not wait for the next look. Nil is none.
-	Hint func(v store.View, w store.Write, hint func(key string))
-	// Rarely is how many times Resync lies between two looks at all keys; 0 is 1.
-	Rarely  int
-	Workers int              // how many keys at once; 0 is 1
-	Timeout time.Duration    // of one Do; 0 is ten seconds
-	Backoff [2]time.Duration // the pauses after errors, first and longest; 0 are 0.1 and 10 seconds
 }
 
 // scans is how many times less often than other things instances and boots are gone through:
@@ -62,16 +46,16 @@ type Loop struct {
 const scans = 60
 
 // loops is the table of control's own loops.
-func (c *Control) loops() []Loop {
+func (c *Control) loops() []reconcile.Loop {
 	soon := [2]time.Duration{100 * time.Millisecond, 5 * time.Second}
-	return []Loop{
+	return []reconcile.Loop{
 		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4},
-		{Name: "accounts", Keys: One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
-		{Name: "client tokens", Keys: One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
+		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
+		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
 		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
 		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Rarely: scans, Backoff: soon},
 		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
-		{Name: "hosts", Keys: One, Do: c.index, Rarely: 2},
+		{Name: "hosts", Keys: reconcile.One, Do: c.index, Rarely: 2},
 		{Name: "capacity reservation", Keys: keysOf(store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }),
 			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
 				return lifecycle.ReconcileReservation(tx, c.Placement, id)
@@ -108,9 +92,6 @@ func when(action string, due func(r store.Reader, id string, now time.Time) time
 func always(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
 }
-
-// One is the key of loops that look at everything at once.
-func One(store.View) iter.Seq[string] { return func(yield func(string) bool) { yield("all") } }
 
 func keysOf[R any](t *store.Table[R], id func(*R) string) func(store.View) iter.Seq[string] {
 	return func(v store.View) iter.Seq[string] {
@@ -149,7 +130,7 @@ func (c *Control) Run(ctx context.Context) {
 }
 
 // follow passes on what was written to the loops that want hints.
-func (c *Control) follow(ctx context.Context, feed *store.Follower, table []Loop, running []*loop.Loop[string]) {
+func (c *Control) follow(ctx context.Context, feed *store.Follower, table []reconcile.Loop, running []*loop.Loop[string]) {
 	for range store.Commits(c.DB, ctx.Done()) {
 		wrote, known := feed.Next()
 		for n, l := range table {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -24,9 +25,12 @@ const (
 	maxTags         = 50
 )
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
-	r.Add(acm.Service)
+// New returns the service.
+func New(*kit.Env) kit.Service {
+	return kit.Service{API: acm.Service, Register: register}
+}
+
+func register(r *kit.Registry) {
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: "acm", Name: name, Mutates: mutates, Resource: "certificate"}
 	}

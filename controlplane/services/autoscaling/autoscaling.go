@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
-	"github.com/micacloud/mica/controlplane/monitor/alarm"
-	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -23,14 +23,22 @@ import (
 type registry = wire.Registry[*action.Call]
 
 // API answers the actions.
-type API struct {
-	registry *registry // has EC2's actions
+type API struct{ *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	groups, forecasts := &Runner{env}, Forecaster{env.Metrics}
+	return kit.Service{
+		API: autoscaling.Service, Register: (&API{env}).register, Gauges: Gauges,
+		Loops: []reconcile.Loop{
+			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
+			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},
+			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Rarely: 600, Timeout: time.Minute},
+		},
+	}
 }
 
-// Register adds the actions to a registry that has EC2's.
-func Register(r *registry, alarms *alarm.Actions, metrics metric.Store) {
-	r.Add(autoscaling.Service)
-	a := &API{registry: r}
+func (a *API) register(r *kit.Registry) {
 	a.registerGroups(r)
 	a.registerConfigurations(r)
 	a.registerMembers(r)
@@ -40,10 +48,10 @@ func Register(r *registry, alarms *alarm.Actions, metrics metric.Store) {
 	registerSettings(r)
 	registerTargets(r)
 	registerHooks(r)
-	registerPolicies(r, alarms)
+	registerPolicies(r, a.Alarms)
 	registerSchedules(r)
 	registerNotifications(r)
-	wire.Handle(r, reads("GetPredictiveScalingForecast", groupResource), Forecaster{metrics}.describe)
+	wire.Handle(r, reads("GetPredictiveScalingForecast", groupResource), Forecaster{a.Metrics}.describe)
 	a.registerPools(r)
 	r.ResourcesOf(autoscaling.Service.Name, a.resources)
 }

@@ -2,7 +2,6 @@ package autoscaling_test
 
 import (
 	"context"
-	"log/slog"
 	"maps"
 	"net/netip"
 	"net/url"
@@ -20,7 +19,6 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
-	"github.com/micacloud/mica/controlplane/services/cloudwatch"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -50,11 +48,11 @@ type cloud struct {
 
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
-	alarms := new(alarm.Actions)
-	c := &cloud{t: t, alarms: alarms, due: map[string]time.Time{}, watch: func() {}, db: store.NewMemory(), Runner: &autoscaling.Runner{Log: slog.New(slog.DiscardHandler), Registry: services.New(services.Deps{CloudWatch: cloudwatch.Deps{Actions: alarms}, EC2: ec2.Deps{
+	c := &cloud{t: t, due: map[string]time.Time{}, watch: func() {}, db: store.NewMemory(), Runner: &autoscaling.Runner{Env: services.New(services.Config{EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 	}})}}
+	c.alarms = c.Alarms
 	c.host("host-a", zoneA, 16)
 	c.host("host-b", zoneB, 16)
 	c.become(me)

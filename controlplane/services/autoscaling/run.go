@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"log/slog"
 	"strconv"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -24,11 +24,7 @@ import (
 
 // Runner makes groups what they are to be. Each step is written together with what it changes, so that nothing is launched twice,
 // whoever leads.
-type Runner struct {
-	// Registry has EC2's actions.
-	Registry *wire.Registry[*action.Call]
-	Log      *slog.Logger
-}
+type Runner struct{ *kit.Env }
 
 var meta = store.Meta{Action: "AutoScaling", Actor: "autoscaling.amazonaws.com"}
 

@@ -221,7 +221,7 @@ func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string, option m
 	if err != nil {
 		return err
 	}
-	run, err := a.registry.Find(wire.EC2, "RunInstances")
+	run, err := a.Registry.Find(wire.EC2, "RunInstances")
 	if err != nil {
 		return err
 	}
@@ -238,14 +238,14 @@ func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string, option m
 
 // launchAccess is what who makes a group has to be allowed besides: to launch what it launches.
 func (a *API) launchAccess(c *action.Call, g *model.ScalingGroup) []wire.Resource {
-	run, err := a.registry.Find(wire.EC2, "RunInstances")
+	run, err := a.Registry.Find(wire.EC2, "RunInstances")
 	if err != nil {
 		return nil
 	}
 	var out []wire.Resource
 	for _, option := range optionsOf(g) {
 		if in, _, err := order(c, g, cmp.Or(g.Zones...), 1, option); err == nil { // else the action says so
-			out = append(out, a.registry.Resources(run, c, in)...)
+			out = append(out, a.Registry.Resources(run, c, in)...)
 		}
 	}
 	for i := range out {

@@ -3,30 +3,25 @@
 package cloudtrail
 
 import (
-	"context"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Lookup finds records of calls, on all servers. Nil is for a cloud that writes none down.
-	Lookup func(ctx context.Context, q trail.Query) (trail.Found, error)
+// API answers the actions.
+type API struct{ env *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register}
 }
 
-// API answers the actions.
-type API struct{ deps Deps }
-
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) {
-	r.Add(cloudtrail.Service)
-	a := &API{deps}
+func (a *API) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "cloudtrail", Name: name, Mutates: mutates, Resource: "trail", Partial: partial}
 	}

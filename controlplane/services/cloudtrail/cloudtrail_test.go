@@ -72,7 +72,7 @@ func TestByBoto(t *testing.T) {
 	done := make(chan struct{})
 	go func() { j.Run(ctx); close(done) }()
 	defer func() { cancel(); <-done }()
-	c := servicetest.New(t, func(d *services.Deps, s *server.Config) { d.CloudTrail.Lookup, s.Audit = j.Lookup, j })
+	c := servicetest.New(t, func(d *services.Config, s *server.Config) { d.LookupCalls, s.Audit = j.Lookup, j })
 	c.Boto(servicetest.Account, boto)
 	if got := c.CLI(servicetest.Operator, "cloudtrail", "lookup-events", "--query", "length(Events)"); got != "0" {
 		t.Errorf("another account finds %s events", got)

@@ -42,10 +42,10 @@ func (a *API) lookupEvents(c *action.Call, in *cloudtrail.LookupEventsRequest) (
 		}
 		q.Before = before
 	}
-	if a.deps.Lookup == nil || in.EventCategory != nil { // there are no insights
+	if a.env.LookupCalls == nil || in.EventCategory != nil { // there are no insights
 		return out, nil
 	}
-	found, err := a.deps.Lookup(c.Context, q)
+	found, err := a.env.LookupCalls(c.Context, q)
 	if err != nil {
 		return nil, err
 	}

@@ -92,7 +92,7 @@ func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (
 	if err != nil {
 		return nil, err
 	}
-	return nil, a.Actions.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: ptr.Val(in.StateReasonData)})
+	return nil, a.Alarms.Set(c, c.Tx, row, alarm.State{Value: *in.StateValue, Reason: *in.StateReason, Data: ptr.Val(in.StateReasonData)})
 }
 
 // quiet turns the actions of alarms off or on. Names that are not there are passed over, as CloudWatch does.

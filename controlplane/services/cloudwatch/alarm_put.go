@@ -75,7 +75,7 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 // keep puts an alarm that a user made. Tags count for a new one alone, as in CloudWatch.
 func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) error {
 	for _, arn := range slices.Concat(row.OnOK, row.OnAlarm, row.OnNoData) {
-		if err := a.Actions.Check(c, &row, arn); err != nil {
+		if err := a.Alarms.Check(c, &row, arn); err != nil {
 			return invalid("%s", err)
 		}
 	}

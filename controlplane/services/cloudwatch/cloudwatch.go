@@ -5,28 +5,27 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
-	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Actions are what alarms may do. Register adds EC2's.
-	Actions *alarm.Actions
-	// Metrics keeps samples; nil is for tests that have none.
-	Metrics metric.Store
+type api struct{ *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	alarms := &alarm.Evaluator{Metrics: env.Metrics, Actions: env.Alarms}
+	return kit.Service{
+		API: cloudwatch.Service, Register: (&api{env}).register,
+		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4}},
+	}
 }
 
-type api struct{ Deps }
-
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) {
-	r.Add(cloudwatch.Service)
-	a := &api{deps}
+func (a *api) register(r *kit.Registry) {
 	registerDashboards(r)
 	a.registerMetrics(r)
 	a.registerAlarms(r)
-	addInstanceActions(r, deps.Actions)
+	addInstanceActions(r, a.Alarms)
 	const tags = "tag"
 	wire.Handle(r, wire.Spec{Service: "cloudwatch", Name: "TagResource", Mutates: true, Resource: tags, Partial: "of alarms alone"}, tagResource)
 	wire.Handle(r, wire.Spec{Service: "cloudwatch", Name: "UntagResource", Mutates: true, Resource: tags, Partial: "of alarms alone"}, untagResource)

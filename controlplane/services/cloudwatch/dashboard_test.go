@@ -31,7 +31,7 @@ func serve(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, services.New(services.Deps{}), server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
+	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, services.New(services.Config{}).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {
 		t.Fatal(err)
 	}

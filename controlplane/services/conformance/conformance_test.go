@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/services/eventbridge"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/seal"
@@ -45,10 +45,10 @@ const (
 
 // registry has all that Mica answers.
 func registry() *wire.Registry[*action.Call] {
-	return services.New(services.Deps{EC2: ec2.Deps{
+	return services.New(services.Config{EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/16"), ImageBuckets: map[string]string{"disks": "/srv/disks"},
-	}, Events: eventbridge.Deps{Target: func(string, string) error { return nil }}, Keys: sealing})
+	}, Env: kit.Env{CheckTarget: func(string, string) error { return nil }, Keys: sealing}}).Registry
 }
 
 // sealing are the keys of all states here.

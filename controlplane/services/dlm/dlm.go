@@ -7,10 +7,13 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,9 +21,16 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
-	r.Add(dlm.Service)
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	policies := &Runner{Env: env}
+	return kit.Service{
+		API: dlm.Service, Register: register,
+		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute}},
+	}
+}
+
+func register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "dlm", Name: name, Mutates: mutates, Resource: "policy", Partial: partial}
 	}

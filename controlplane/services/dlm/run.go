@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"log/slog"
 	"slices"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,15 +30,7 @@ const (
 
 // Runner carries policies out. How far a policy is stands in its row, and is written together with what was made: so
 // each thing is made once, whoever leads.
-type Runner struct {
-	// Registry has EC2's actions.
-	Registry *wire.Registry[*action.Call]
-	// Access says what a policy's role may do. Nil lets it do all in its account.
-	Access interface {
-		Authorize(c *action.Call, want wire.Access) error
-	}
-	Log *slog.Logger
-}
+type Runner struct{ *kit.Env }
 
 // lookEvery is how often a policy looks for what is too old.
 const lookEvery = time.Hour

@@ -3,7 +3,6 @@ package dlm_test
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"net/url"
 	"slices"
 	"strings"
@@ -16,7 +15,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,8 +36,7 @@ type cloud struct {
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
 	c := &cloud{t: t, db: store.NewMemory(), Runner: &dlm.Runner{
-		Registry: services.New(services.Deps{EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}}),
-		Access:   &iam.Access{}, Log: slog.New(slog.DiscardHandler),
+		Env: services.New(services.Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}}),
 	}}
 	c.update(func(tx *store.Tx) error {
 		for _, v := range []struct{ id, team string }{{"vol-00000000000000001", "a"}, {"vol-00000000000000002", "a"}, {"vol-00000000000000003", "b"}} {

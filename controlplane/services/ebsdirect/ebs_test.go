@@ -19,8 +19,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/controlplane/services/ebsdirect"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/snapshot"
@@ -96,9 +96,9 @@ func TestBlocksWithBoto3(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	registry := services.New(services.Deps{
-		EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}, EBS: ebsdirect.Deps{Command: a.command},
-	})
+	registry := services.New(services.Config{
+		EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}, Env: kit.Env{Command: a.command},
+	}).Registry
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {
 		t.Fatal(err)

@@ -3,7 +3,6 @@
 package ebsdirect
 
 import (
-	"context"
 	"net/http"
 	"time"
 
@@ -11,13 +10,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
-	"github.com/micacloud/mica/internal/seal"
-	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // blockSize is that of all blocks, in bytes.
@@ -26,20 +24,14 @@ const blockSize = 512 << 10
 // blocksPerGiB is how many of them a GiB of a volume has.
 const blocksPerGiB = 1 << 30 / blockSize
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Command has a host do something, and waits for its reply. Nil is for a cloud without hosts.
-	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
-	// Keys are what the keys of encrypted snapshots are sealed with in the state.
-	Keys *seal.Keyring
+type api struct{ env *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	return kit.Service{API: ebs.Service, Register: (&api{env}).register}
 }
 
-type api struct{ deps Deps }
-
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) {
-	r.Add(ebs.Service)
-	a := &api{deps}
+func (a *api) register(r *kit.Registry) {
 	spec := func(name string) wire.Spec { return wire.Spec{Service: "ebs", Name: name, Resource: "snapshot"} }
 	hosts := func(name string) wire.Spec { s := spec(name); s.Hosts = true; return s }
 	mutates := func(name string) wire.Spec { s := spec(name); s.Mutates = true; return s }

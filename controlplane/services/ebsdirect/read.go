@@ -89,7 +89,7 @@ func (a *api) key(c *action.Call, s *model.Snapshot) ([]byte, error) {
 	if s.KMSKey == "" {
 		return s.Key, nil
 	}
-	key, err := envelope.DataKey(c, a.deps.Keys, s.Key)
+	key, err := envelope.DataKey(c, a.env.Keys, s.Key)
 	if _, refused := errors.AsType[*apierr.Error](err); err != nil && !refused {
 		err = unavailable(s.ID, err)
 	}
@@ -98,10 +98,10 @@ func (a *api) key(c *action.Call, s *model.Snapshot) ([]byte, error) {
 
 // ask has a host that reaches a snapshot's repository do something.
 func (a *api) ask(c *action.Call, s *model.Snapshot, command *agentpb.Command) ([]byte, error) {
-	if a.deps.Command == nil {
+	if a.env.Command == nil {
 		return nil, invalid("This server has no way to the hosts' snapshots.")
 	}
-	r, err := a.deps.Command(c, lifecycle.Reader(c, s), command)
+	r, err := a.env.Command(c, lifecycle.Reader(c, s), command)
 	if err != nil {
 		return nil, unavailable(s.ID, err)
 	}

@@ -73,7 +73,7 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 	}
 	if parent == nil {
 		var err error
-		if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.deps.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
+		if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.env.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
 			return nil, err
 		}
 	}

@@ -5,14 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
 // An action without a row would be decided by policies that say "*" alone, whatever it changes.
 func TestEveryActionHasItsAccess(t *testing.T) {
-	r := wire.NewRegistry[*action.Call]()
-	Register(r, Deps{})
+	r := kit.Install(kit.Env{}, With(Deps{})).Registry
 	for a := range r.Actions() {
 		if _, known := decided(a.Name); !known {
 			t.Errorf("%s has no row in access: say on which types of resources policies decide it", a.Name)

@@ -8,10 +8,10 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
 // Zone is an availability zone.
@@ -47,11 +47,6 @@ type Deps struct {
 	ImageBuckets map[string]string
 	// ImageReach has networks that accounts may import images from, besides the internet.
 	ImageReach []netip.Prefix
-	// Keys seal the keys that volumes are encrypted under.
-	Keys *seal.Keyring
-	// Parameter returns the value of a parameter that a launch names instead of an image. Nil
-	// is for a cloud without parameters.
-	Parameter func(c *action.Call, name string) (string, error)
 	// Console asks an instance's host for what its guest wrote to the serial console,
 	// and for when that was: the newest if latest, else the last that was kept. The
 	// instance may have no host; then data is empty. Nil answers Unsupported.
@@ -65,6 +60,7 @@ type Deps struct {
 // API answers the actions.
 type API struct {
 	deps Deps
+	env  *kit.Env
 }
 
 // region returns the region of a name, or nil if the cluster does not serve it.
@@ -77,13 +73,22 @@ func (a *API) region(name string) *Region {
 	return nil
 }
 
-// Register adds all actions of EC2 to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) {
+// With returns the constructor of the service.
+func With(deps Deps) func(*kit.Env) kit.Service {
 	if deps.Types == nil {
 		deps.Types = StandardTypes()
 	}
-	r.Add(wire.EC2)
-	a := &API{deps: deps}
+	return func(env *kit.Env) kit.Service {
+		a := &API{deps: deps, env: env}
+		market := Market{a}
+		return kit.Service{
+			API: wire.EC2, Register: a.register, Quotas: Quotas(),
+			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
+		}
+	}
+}
+
+func (a *API) register(r *kit.Registry) {
 	a.registerInstanceTypes(r)
 	a.registerLaunch(r)
 	a.registerSpot(r)

@@ -13,8 +13,11 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/xmlenc"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -39,7 +42,7 @@ type cloud struct {
 	account string
 	region  string
 	image   string
-	market  ec2.Market
+	market  reconcile.Loop
 	console func(host, instance string, latest bool) ([]byte, time.Time, error)
 }
 
@@ -51,15 +54,14 @@ func newCloudWith(t testing.TB, types *ec2.TypeTable) *cloud { return makeCloud(
 func newCloudOf(t testing.TB, quotas map[string]int) *cloud { return makeCloud(t, nil, quotas) }
 
 func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud {
-	c := &cloud{t: t, db: store.NewMemory(), reg: wire.NewRegistry[*action.Call](wire.EC2, wire.STS), account: me, region: region}
-	sts.Register(c.reg)
+	c := &cloud{t: t, db: store.NewMemory(), account: me, region: region}
 	deps := ec2.Deps{
 		Placement: scheduler.Policy{SpotReserve: 8},
 		Regions: []ec2.Region{
 			{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}},
 			{Name: "us-east-1", Zones: []ec2.Zone{{Name: "us-east-1a", ID: "use1-az1"}}},
 		},
-		Types: types, Quotas: quotas, Keys: sealing, ImageBuckets: map[string]string{"disks": "/srv/disks", me + "/own": "/srv/own"},
+		Types: types, Quotas: quotas, ImageBuckets: map[string]string{"disks": "/srv/disks", me + "/own": "/srv/own"},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 		Console: func(_ context.Context, host, instance string, latest bool) ([]byte, time.Time, error) {
 			return c.console(host, instance, latest)
@@ -69,8 +71,8 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud
 			return []byte(host + " " + instance), nil
 		},
 	}
-	ec2.Register(c.reg, deps)
-	c.market = ec2.NewMarket(deps)
+	env := kit.Install(kit.Env{Keys: sealing}, ec2.With(deps), iam.New, sts.New)
+	c.reg, c.market = env.Registry, env.Loops()[0]
 	c.update(func(tx *store.Tx) error {
 		for _, account := range []string{me, other} {
 			if err := ec2.EnsureAccountNetwork(tx, account, region, []string{zoneA, zoneB}); err != nil {

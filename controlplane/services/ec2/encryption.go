@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -122,7 +123,7 @@ func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied b
 	case e.key == "" && ebsDefaults(c).KMSKey != "":
 		return keyOf(c, ebsDefaults(c).KMSKey)
 	}
-	k, err := envelope.Managed(c.Tx, a.deps.Keys, c.Owner(), envelope.EBSAlias)
+	k, err := envelope.Managed(c.Tx, a.env.Keys, c.Owner(), envelope.EBSAlias)
 	return k, noSecrets(err)
 }
 
@@ -140,14 +141,14 @@ func (a *API) dataKey(c *action.Call, k *model.KMSKey, from *model.Snapshot) ([]
 	if from != nil && from.KMSKey == k.ARN() {
 		return from.Key, nil
 	}
-	made, err := envelope.NewDataKey(a.deps.Keys, k)
+	made, err := envelope.NewDataKey(a.env.Keys, k)
 	return made, noSecrets(err)
 }
 
 // SnapshotKey returns how a new snapshot of the caller's is encrypted that is made of no volume: the KMS key's ARN, and what its
 // blocks are sealed with, encrypted under that key. Both are empty if it is not.
 func SnapshotKey(c *action.Call, keys *seal.Keyring, on *bool, key *string) (arn string, data []byte, err error) {
-	a := &API{deps: Deps{Keys: keys}}
+	a := &API{env: &kit.Env{Keys: keys}}
 	k, err := a.under(c, encryptionOf(on, key), nil, false)
 	if err != nil || k == nil {
 		return "", nil, err

@@ -125,7 +125,7 @@ func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.S
 		return nil, err
 	}
 	var err error
-	if s.KMSKey, s.Key, err = SnapshotKey(c, a.deps.Keys, &e.on, ptr.NonZero(e.key)); err != nil {
+	if s.KMSKey, s.Key, err = SnapshotKey(c, a.env.Keys, &e.on, ptr.NonZero(e.key)); err != nil {
 		return nil, err
 	}
 	s.Owned = c.Owner()

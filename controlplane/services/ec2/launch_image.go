@@ -18,10 +18,10 @@ func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	if !ok {
 		return getImage(c, id)
 	}
-	if a.deps.Parameter == nil {
+	if a.env.Parameter == nil {
 		return nil, apierr.New("UnsupportedOperation", "This cloud has no parameters.")
 	}
-	value, err := a.deps.Parameter(c, name)
+	value, err := a.env.Parameter(c, name)
 	if refusal := apierr.From(err); err != nil && refusal.Status < 500 {
 		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s", apierr.Clip(name), refusal.Message)
 	}

@@ -21,14 +21,6 @@ import (
 // Market is the control loop of Spot requests and fleets. Its keys are their ids, and the names of regions that have requests.
 type Market struct{ api *API }
 
-// NewMarket returns one that launches as the actions with the same Deps do.
-func NewMarket(deps Deps) Market {
-	if deps.Types == nil {
-		deps.Types = StandardTypes()
-	}
-	return Market{&API{deps: deps}}
-}
-
 const (
 	// marketEvery is how often room and prices are looked at, and what found no room tries again.
 	marketEvery = 10 * time.Second

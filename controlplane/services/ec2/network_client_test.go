@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/server"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -43,12 +43,10 @@ func serve(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := wire.NewRegistry[*action.Call](wire.EC2, wire.STS)
-	sts.Register(r)
-	ec2.Register(r, ec2.Deps{
+	r := kit.Install(kit.Env{}, iam.New, sts.New, ec2.With(ec2.Deps{
 		Regions:    []ec2.Region{{Name: botoRegion, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: botoRegion + "a", ID: "euc1-az1"}, {Name: botoRegion + "b", ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
-	})
+	})).Registry
 	cfg := server.Config{Regions: []string{botoRegion}, Log: slog.New(slog.NewTextHandler(io.Discard, nil))}
 	s, err := server.New(cfg, db, r, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -39,7 +40,7 @@ func newWorld(t tester) *world {
 	w := &world{
 		tester: t,
 		db:     store.NewMemory(),
-		api: &API{deps: Deps{Regions: []Region{
+		api: &API{env: new(kit.Env), deps: Deps{Regions: []Region{
 			{Name: testRegion, Endpoint: "localhost:7777", Zones: []Zone{{"eu-central-1a", "euc1-az1"}, {"eu-central-1b", "euc1-az2"}}},
 			{Name: "us-east-1", Endpoint: "localhost:7777", Zones: []Zone{{"us-east-1a", "use1-az1"}}},
 		}}},

@@ -5,20 +5,34 @@ package elbv2
 import (
 	"crypto/rand"
 	"encoding/hex"
+	"net/netip"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
 const service = "elasticloadbalancing"
 
-// Register adds the actions to a registry. parameter returns the value of one of the caller's parameters.
-func Register(r *wire.Registry[*action.Call], nodes Nodes, parameter func(c *action.Call, name string) (string, error)) {
-	r.Add(elb.Service)
+// With returns the constructor of the service.
+func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		nodes := Nodes{PublicPool: publicPool, Regions: regions}
+		return kit.Service{
+			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, env.Parameter) },
+			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}}},
+		}
+	}
+}
+
+func register(r *kit.Registry, nodes Nodes, parameter func(c *action.Call, name string) (string, error)) {
 	registerBalancers(r, nodes)
 	registerListeners(r)
 	registerCertificates(r)

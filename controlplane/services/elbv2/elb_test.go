@@ -20,7 +20,7 @@ var client string
 // newCloud has hosts in two zones.
 func newCloud(t *testing.T) *servicetest.Cloud {
 	t.Helper()
-	c := servicetest.New(t, func(d *services.Deps, _ *server.Config) {
+	c := servicetest.New(t, func(d *services.Config, _ *server.Config) {
 		d.EC2.Regions = []ec2.Region{{Name: servicetest.Region, Zones: []ec2.Zone{{Name: servicetest.Region + "a", ID: "euc1-az1"}, {Name: servicetest.Region + "b", ID: "euc1-az2"}}}}
 	})
 	err := c.DB.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {

@@ -8,26 +8,22 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Target reports why an account cannot have a target; nil says that it can. Without it there are
-	// no targets.
-	Target func(account, arn string) error
+// API answers the actions.
+type API struct{ env *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	return kit.Service{API: events.Service, Register: (&API{env}).register, Sensitive: map[string]string{"PutTargets": "Arn"}}
 }
 
-// API answers the actions.
-type API struct{ deps Deps }
-
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) {
-	r.Add(events.Service)
-	a := &API{deps}
+func (a *API) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "events", Name: name, Mutates: mutates, Resource: "rule", Partial: partial}
 	}

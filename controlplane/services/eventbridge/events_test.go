@@ -85,7 +85,7 @@ func TestByBoto(t *testing.T) {
 	defer hook.Close()
 	targets := &eventbus.Targets{Operator: servicetest.Operator, Dir: t.TempDir(), Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}
 	var bus *eventbus.DB
-	c := servicetest.New(t, func(d *services.Deps, _ *server.Config) { d.Events.Target = targets.Check }, func(db store.DB) store.DB { bus = eventbus.Wrap(db); return bus })
+	c := servicetest.New(t, func(d *services.Config, _ *server.Config) { d.CheckTarget = targets.Check }, func(db store.DB) store.DB { bus = eventbus.Wrap(db); return bus })
 	c.Boto(servicetest.Account, boto, hook.URL)
 	if t.Failed() {
 		return

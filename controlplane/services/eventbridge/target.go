@@ -51,10 +51,10 @@ func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, err
 	if !nameForm.MatchString(out.ID) {
 		return nil, invalid("The target's id %q is not valid: it has 1 to 64 letters, digits, dots, hyphens and underscores.", apierr.Clip(out.ID))
 	}
-	if a.deps.Target == nil {
+	if a.env.CheckTarget == nil {
 		return nil, invalid("There are no targets in this cloud.")
 	}
-	if err := a.deps.Target(c.Account, out.ARN); err != nil {
+	if err := a.env.CheckTarget(c.Account, out.ARN); err != nil {
 		return nil, invalid("Provided Arn %s is not valid: %s.", apierr.Clip(out.ARN), err.Error())
 	}
 	if in.KinesisParameters != nil || in.RunCommandParameters != nil || in.EcsParameters != nil || in.BatchParameters != nil || in.SqsParameters != nil || in.RedshiftDataParameters != nil || in.SageMakerPipelineParameters != nil || in.AppSyncParameters != nil || in.DeadLetterConfig != nil {

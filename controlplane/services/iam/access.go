@@ -31,8 +31,8 @@ type Access struct {
 // editions say which state the policies that are kept were made of.
 type editions struct{ identities, managed store.Edition }
 
-// wanted is what policies are kept by. A session with policies of its own has its credentials
-// in it.
+// wanted is what policies are kept by. A session with policies of its own has their
+// texts in it.
 type wanted struct{ identity, session, action string }
 
 // cachedPolicies bounds what is kept, which begins again then.
@@ -229,7 +229,8 @@ func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Pol
 		key.identity = who.Identity.ID
 	}
 	if who.session != nil && (len(who.session.Policies) > 0 || who.session.Federated != "") {
-		key.session = c.Identity.AccessKey
+		// Not the access key: a session that a service acts in has none.
+		key.session = fmt.Sprintf("%t %q", who.session.Federated != "", who.session.Policies)
 	}
 	a.mu.Lock()
 	if a.made != now || len(a.all) >= cachedPolicies {
@@ -333,7 +334,12 @@ func (who *caller) context(c *action.Call) policy.Context {
 	out.Set("ec2:Region", c.Region)
 	out.Set("aws:ResourceAccount", c.Account)
 	out.Set("aws:PrincipalIsAWSService", "false")
-	out.Set("aws:ViaAWSService", "false")
+	out.Set("aws:ViaAWSService", strconv.FormatBool(c.Identity.Via != ""))
+	if via := c.Identity.Via; via != "" {
+		out.Set("aws:CalledVia", via)
+		out.Set("aws:CalledViaFirst", via)
+		out.Set("aws:CalledViaLast", via)
+	}
 	switch {
 	case c.Identity.VPC != "":
 		out.Set("aws:SourceVpc", c.Identity.VPC)

@@ -103,20 +103,25 @@ func GuestRole(r store.Reader, i *model.Instance) (role *model.Identity, allowed
 	if role = store.Identities.Get(r, p.Role); role == nil {
 		return nil, false, nil
 	}
+	allowed, err = new(Access).Trusts(r, role, "ec2.amazonaws.com", i.ARN())
+	return role, allowed, err
+}
+
+// Trusts implements kit.Access.
+func (*Access) Trusts(_ store.Reader, role *model.Identity, service, source string) (bool, error) {
 	trust, err := stored.read(policy.Trust, "of the role "+role.Name, role.Role.Trust)
 	if err != nil {
-		return nil, false, err
+		return false, err
 	}
 	ctx := policy.Context{}
-	ctx.Set("aws:SourceAccount", i.Account)
-	ctx.Set("aws:SourceArn", i.ARN())
+	ctx.Set("aws:SourceAccount", role.Account)
+	ctx.Set("aws:SourceArn", source)
 	ctx.Set("aws:PrincipalIsAWSService", "true")
-	ctx.Set("aws:PrincipalServiceName", "ec2.amazonaws.com")
+	ctx.Set("aws:PrincipalServiceName", service)
 	ctx.Tags("aws:ResourceTag", role.Tags)
 	ctx.Tags("iam:ResourceTag", role.Tags)
-	ec2 := policy.Principal{Kind: policy.Service, Name: "ec2.amazonaws.com"}
-	d := policy.Decide(&policy.Request{Principal: ec2, Action: "sts:AssumeRole", Resource: role.ARN(), Context: ctx}, &policy.Policies{Resource: &trust, Required: true})
-	return role, d.Effect == policy.Allowed, nil
+	request := &policy.Request{Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sts:AssumeRole", Resource: role.ARN(), Context: ctx}
+	return policy.Decide(request, &policy.Policies{Resource: &trust, Required: true}).Effect == policy.Allowed, nil
 }
 
 // roleNamed returns the role of an ARN, of any account, or nil.

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -19,9 +20,13 @@ import (
 
 type registry = wire.Registry[*action.Call]
 
-// Register adds the service and its actions to a registry.
-func Register(r *registry) {
-	r.Add(iam.Service)
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	env.Access = new(Access)
+	return kit.Service{API: iam.Service, Register: register}
+}
+
+func register(r *kit.Registry) {
 	registerUsers(r)
 	registerGroups(r)
 	registerRoles(r)

@@ -13,7 +13,7 @@ import (
 // TestKeyPolicies: a key's policy and its grants decide with the policies of the caller, for calls of KMS and for those of
 // other services that use a key.
 func TestKeyPolicies(t *testing.T) {
-	c := servicetest.New(t, func(d *services.Deps, cfg *server.Config) {
+	c := servicetest.New(t, func(d *services.Config, cfg *server.Config) {
 		d.Keys, cfg.Access = seal.New(), new(iam.Access)
 	})
 	c.Boto(servicetest.Account, `

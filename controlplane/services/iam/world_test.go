@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -26,8 +27,7 @@ type world struct {
 }
 
 func newWorld(t testing.TB) *world {
-	w := &world{t: t, db: store.NewMemory(), reg: wire.NewRegistry[*action.Call](), account: me, user: "root"}
-	iam.Register(w.reg)
+	w := &world{t: t, db: store.NewMemory(), reg: kit.Install(kit.Env{}, iam.New).Registry, account: me, user: "root"}
 	err := w.db.Update(context.Background(), store.Meta{Action: "test"}, func(tx *store.Tx) error {
 		for _, id := range []string{me, "222222222222"} {
 			if err := store.Accounts.Put(tx, &model.Account{ID: id, Name: id, Created: tx.Now()}); err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -25,9 +26,12 @@ import (
 // Life is how long a key lets its owner in. A connection that began within it goes on.
 const Life = time.Minute
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
-	r.Add(instanceconnect.Service)
+// New returns the service.
+func New(*kit.Env) kit.Service {
+	return kit.Service{API: instanceconnect.Service, Register: register}
+}
+
+func register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSSHPublicKey", Mutates: true, Resource: "instance"}, sendKey)
 	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSerialConsoleSSHPublicKey", Mutates: true, Resource: "instance"}, sendSerialKey)
 	wire.Resources(r, "instanceconnect:SendSSHPublicKey", func(c *action.Call, in *instanceconnect.SendSSHPublicKeyRequest) []wire.Resource {

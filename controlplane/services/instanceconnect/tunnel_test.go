@@ -35,7 +35,7 @@ func echo() net.Conn {
 // caller's, or signed for something else, does not.
 func TestTunnel(t *testing.T) {
 	var asked string
-	c := servicetest.New(t, func(_ *services.Deps, cfg *server.Config) {
+	c := servicetest.New(t, func(_ *services.Config, cfg *server.Config) {
 		cfg.Tunnel = func(_ context.Context, endpoint string, to netip.AddrPort) (io.ReadWriteCloser, error) {
 			if to.Port() == 23 {
 				return nil, errors.New("nobody answers")

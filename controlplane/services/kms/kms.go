@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,10 +22,12 @@ import (
 // API answers the actions.
 type API struct{ keys *seal.Keyring }
 
-// Register adds the actions to a registry. Keys are sealed with the servers' keyring.
-func Register(r *wire.Registry[*action.Call], keys *seal.Keyring) {
-	r.Add(kms.Service)
-	a := &API{keys}
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	return kit.Service{API: kms.Service, Register: (&API{env.Keys}).register}
+}
+
+func (a *API) register(r *kit.Registry) {
 	reads := func(name string) wire.Spec { return wire.Spec{Service: "kms", Name: name, Resource: "key"} }
 	changes := func(name string) wire.Spec {
 		return wire.Spec{Service: "kms", Name: name, Resource: "key", Mutates: true}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -46,11 +47,15 @@ func (noEvents) Read(context.Context, model.LogQuery) ([]model.LogEvent, error) 
 // Extents implements Events.
 func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, error) { return nil, nil }
 
-// Register adds the actions to a registry. Without a writer, no events are accepted.
-func Register(r *wire.Registry[*action.Call], w *Writer) {
-	r.Add(logs.Service)
-	w = cmp.Or(w, &Writer{Events: noEvents{}})
-	a := &api{w.Events, w}
+// With returns the constructor of the service.
+func With(w *Writer) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		w := cmp.Or(w, &Writer{Events: noEvents{}})
+		return kit.Service{API: logs.Service, Register: (&api{w.Events, w}).register, Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"}}
+	}
+}
+
+func (a *api) register(r *kit.Registry) {
 	reads := func(name string) wire.Spec { return wire.Spec{Service: "logs", Name: name, Resource: "log-group"} }
 	writes := func(name string) wire.Spec { s := reads(name); s.Mutates = true; return s }
 	wire.Handle(r, writes("CreateLogGroup"), createGroup)

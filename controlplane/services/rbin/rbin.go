@@ -13,15 +13,19 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/rbin"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
-	r.Add(rbin.Service)
+// New returns the service.
+func New(*kit.Env) kit.Service {
+	return kit.Service{API: rbin.Service, Register: register}
+}
+
+func register(r *kit.Registry) {
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: "rbin", Name: name, Mutates: mutates, Resource: "rule"}
 	}

@@ -10,16 +10,22 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
 // API answers the actions.
 type API struct{ limits *quota.Limits }
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], limits *quota.Limits) {
-	r.Add(servicequotas.Service)
-	a := &API{limits}
+// With returns the constructor of the service.
+func With(cloud map[string]int) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		register := func(r *kit.Registry) { (&API{&quota.Limits{All: env.Quotas(), Cloud: cloud}}).register(r) }
+		return kit.Service{API: servicequotas.Service, Register: register}
+	}
+}
+
+func (a *API) register(r *kit.Registry) {
 	const of, request = "quota", "quota-request"
 	spec := func(name, resource string) wire.Spec {
 		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource}

@@ -43,7 +43,7 @@ type Cloud struct {
 
 // New serves a cloud until the test ends. Change, unless it is nil, may set what the services and
 // the front need; through has the front use another DB over the cloud's.
-func New(t testing.TB, change func(*services.Deps, *server.Config), through ...func(store.DB) store.DB) *Cloud {
+func New(t testing.TB, change func(*services.Config, *server.Config), through ...func(store.DB) store.DB) *Cloud {
 	t.Helper()
 	db := store.NewMemory()
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) (err error) {
@@ -59,7 +59,7 @@ func New(t testing.TB, change func(*services.Deps, *server.Config), through ...f
 	if err != nil {
 		t.Fatal(err)
 	}
-	deps := services.Deps{EC2: ec2.Deps{Regions: []ec2.Region{{Name: Region, Zones: []ec2.Zone{{Name: Zone, ID: "euc1-az1"}}}}, PublicPool: netip.MustParsePrefix("100.127.0.0/24")}}
+	deps := services.Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: Region, Zones: []ec2.Zone{{Name: Zone, ID: "euc1-az1"}}}}, PublicPool: netip.MustParsePrefix("100.127.0.0/24")}}
 	cfg := server.Config{Regions: []string{Region}, Log: slog.New(slog.DiscardHandler)}
 	if change != nil {
 		change(&deps, &cfg)
@@ -68,7 +68,7 @@ func New(t testing.TB, change func(*services.Deps, *server.Config), through ...f
 	for _, wrap := range through {
 		front = wrap(front)
 	}
-	s, err := server.New(cfg, front, services.New(deps), server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
+	s, err := server.New(cfg, front, services.New(deps).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {
 		t.Fatal(err)
 	}

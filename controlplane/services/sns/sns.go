@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
-	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,17 +30,18 @@ const (
 	maxTags          = 50
 )
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Mail says that servers have a mail server.
-	Mail bool
-	// Operator is the account that may send mail to addresses without asking them first.
-	Operator string
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	addAlarmActions(env.Alarms)
+	return kit.Service{
+		API: sns.Service, Register: api{env}.register,
+		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
+	}
 }
 
-// Register adds the actions to a registry, and lets alarms publish to topics and post to webhooks.
-func Register(r *wire.Registry[*action.Call], d Deps, alarms *alarm.Actions) {
-	r.Add(sns.Service)
+type api struct{ *kit.Env }
+
+func (d api) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial ...string) wire.Spec {
 		return wire.Spec{Service: "sns", Name: name, Mutates: mutates, Resource: "topic", Partial: strings.Join(partial, "")}
 	}
@@ -61,7 +62,6 @@ func Register(r *wire.Registry[*action.Call], d Deps, alarms *alarm.Actions) {
 	wire.Handle(r, spec("SetSubscriptionAttributes", true), setSubscriptionAttribute)
 	wire.Handle(r, spec("Publish", true, "to topics; messages are not signed"), publish)
 	r.ResourcesOf("sns", resources)
-	addAlarmActions(alarms)
 }
 
 func topicARN(c *action.Call, name string) string {

@@ -24,7 +24,7 @@ import (
 
 func isMail(protocol string) bool { return protocol == "email" || protocol == "email-json" }
 
-func (d Deps) checkEndpoint(protocol, endpoint string) error {
+func (d api) checkEndpoint(protocol, endpoint string) error {
 	switch {
 	case isMail(protocol) && !d.Mail:
 		return invalid("Protocol. This cloud sends no mail: its operator names a mail server with --smtp.")
@@ -44,7 +44,7 @@ func (d Deps) checkEndpoint(protocol, endpoint string) error {
 
 // subscribe asks an address before it sends mail there, or any account could write to anybody from the operator's server.
 // A webhook is not asked, as with rules of EventBridge.
-func (d Deps) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeResponse, error) {
+func (d api) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeResponse, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
 		err = d.checkEndpoint(*in.Protocol, ptr.Val(in.Endpoint))

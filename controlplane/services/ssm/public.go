@@ -25,7 +25,7 @@ var family = regexp.MustCompile(`^([a-zA-Z0-9_.\-]+?)(?:-[0-9a-f]{8})?$`)
 // names. Each has the id of the newest image of a family.
 func (a *API) published(c *action.Call, prefix string) iter.Seq[*ssm.Parameter] {
 	newest := map[string]*model.Image{}
-	for _, owner := range slices.Compact([]string{c.Account, cmp.Or(a.deps.Publisher, c.Account)}) {
+	for _, owner := range slices.Compact([]string{c.Account, cmp.Or(a.env.Operator, c.Account)}) {
 		for i := range store.Images.By(c, "account", owner) {
 			m := family.FindStringSubmatch(i.Name)
 			if m == nil || i.State != "available" || !i.VisibleTo(c.Account, c.Region) {

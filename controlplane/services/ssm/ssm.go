@@ -3,26 +3,23 @@
 package ssm
 
 import (
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// Deps is what the actions need besides the store.
-type Deps struct {
-	// Publisher is the account whose public images have public parameters, beside the caller's
-	// own: the operator's. Any account can share an image under any name.
-	Publisher string
+// API answers the actions.
+type API struct{ env *kit.Env }
+
+// New returns the service.
+func New(env *kit.Env) kit.Service {
+	a := &API{env}
+	env.Parameter = a.Value
+	return kit.Service{API: ssm.Service, Register: a.register, Sensitive: map[string]string{"PutParameter": "Value"}}
 }
 
-// API answers the actions.
-type API struct{ deps Deps }
-
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call], deps Deps) *API {
-	r.Add(ssm.Service)
-	a := &API{deps}
+func (a *API) register(r *kit.Registry) {
 	const parameter = "parameter"
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "PutParameter", Mutates: true, Resource: parameter, Partial: "no policies, no customer managed keys"}, a.putParameter)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameter", Resource: parameter}, a.getParameter)
@@ -38,7 +35,6 @@ func Register(r *wire.Registry[*action.Call], deps Deps) *API {
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "RemoveTagsFromResource", Mutates: true, Resource: parameter, Partial: "of parameters alone"}, a.removeTags)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "ListTagsForResource", Resource: parameter, Partial: "of parameters alone"}, a.listTags)
 	registerResources(r)
-	return a
 }
 
 func invalid(format string, args ...any) error {

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/services/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/testkit"
@@ -64,9 +64,9 @@ func newCloud(t *testing.T) *cloud {
 		t.Fatal(err)
 	}
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db,
-		services.New(services.Deps{
-			SSM: ssm.Deps{Publisher: operator}, EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}}},
-		}), server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
+		services.New(services.Config{
+			Env: kit.Env{Operator: operator}, EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}}},
+		}).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,13 +8,17 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Register adds the actions to a registry.
-func Register(r *wire.Registry[*action.Call]) {
-	r.Add(sts.Service)
+// New returns the service.
+func New(*kit.Env) kit.Service {
+	return kit.Service{API: sts.Service, Register: register}
+}
+
+func register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetCallerIdentity", Resource: "identity"}, getCallerIdentity)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "AssumeRole", Resource: "role", Mutates: true}, assumeRole)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetSessionToken", Resource: "identity", Mutates: true}, getSessionToken)

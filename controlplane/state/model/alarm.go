@@ -40,6 +40,8 @@ type Alarm struct {
 	Configured                time.Time // last written by a user
 	Updated                   time.Time // its state was last written
 	Turned                    time.Time // its state last became another
+	// ActsFor is the user or role with whose permissions it runs its actions on instances and scaling groups.
+	ActsFor Delegation `since:"8"`
 }
 
 // Metric names a series of values. Dimensions are in the order of their names.

@@ -53,6 +53,8 @@ type ScalingGroup struct {
 	// Cooling is the cooldown, in seconds, that begins when the work of a simple policy is done. It ends at Cooled.
 	Cooling int64     `since:"5"`
 	Cooled  time.Time `since:"5"`
+	// ActsFor is the user or role with whose permissions it launches its instances.
+	ActsFor Delegation `since:"8"`
 }
 
 // LaunchSource is a launch template or a launch configuration.

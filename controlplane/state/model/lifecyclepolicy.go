@@ -21,6 +21,8 @@ type LifecyclePolicy struct {
 	Place string
 	Key   []byte
 	Saved time.Time
+	// ActsFor is the user or role with whose permissions it creates and deletes its snapshots and images.
+	ActsFor Delegation `since:"8"`
 }
 
 // PolicyRun is how far a schedule is.

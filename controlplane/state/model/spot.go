@@ -36,6 +36,8 @@ type SpotRequest struct {
 	Instance, Zone       string
 	State, Code, Message string
 	Updated              time.Time
+	// ActsFor is the user or role with whose permissions it launches its instance.
+	ActsFor Delegation `since:"8"`
 }
 
 // SpotPrice is what Spot instances cost in a zone from a time on, as a share of the price on demand.
@@ -61,6 +63,8 @@ type Fleet struct {
 	Members          []FleetMember
 	Failure          Reason // of its last launch
 	Tags             Tags
+	// ActsFor is the user or role with whose permissions it launches its instances.
+	ActsFor Delegation `since:"8"`
 }
 
 // FleetMember is an instance that a fleet has launched.

@@ -21,11 +21,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/bench/raftbench"
@@ -70,8 +71,8 @@ func Mutations(dir string, clients, n int) (r raftbench.Result, err error) {
 
 // serve starts the API on a port of the loopback.
 func serve(db store.DB) (l net.Listener, stop func() error, err error) {
-	registry := wire.NewRegistry[*action.Call](wire.EC2)
-	ec2.Register(registry, ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "use1-az1"}}}}})
+	deps := ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "use1-az1"}}}}}
+	registry := kit.Install(kit.Env{}, iam.New, ec2.With(deps)).Registry
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
 	if err != nil {
 		return nil, nil, err

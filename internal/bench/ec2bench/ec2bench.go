@@ -20,6 +20,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -43,8 +45,8 @@ const perEntry = 1000
 // NewCloud launches one instance by RunInstances, and makes n of it: each with a row of
 // its own of everything that the first one has, under its own names.
 func NewCloud(n int) (*Cloud, error) {
-	c := &Cloud{replica: store.NewReplica(), registry: wire.NewRegistry[*action.Call](wire.EC2)}
-	ec2.Register(c.registry, ec2.Deps{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "use1-az1"}}}}})
+	deps := ec2.Deps{PublicPool: netip.MustParsePrefix("100.127.0.0/16"), Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "use1-az1"}}}}}
+	c := &Cloud{replica: store.NewReplica(), registry: kit.Install(kit.Env{}, iam.New, ec2.With(deps)).Registry}
 	first, err := c.first()
 	if err != nil {
 		return nil, err

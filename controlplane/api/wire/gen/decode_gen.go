@@ -10354,11 +10354,39 @@ func (v *AllocateAddressRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AllocateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *AllocateAddressRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AllocateHostsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AllocateHostsRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *AllocateHostsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -10438,6 +10466,20 @@ func (v *AuthorizeSecurityGroupEgressRequest) Idempotency() (token *string, has 
 	return nil, false
 }
 
+// RequestTags implements wire.Tagging.
+func (v *AuthorizeSecurityGroupEgressRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AuthorizeSecurityGroupIngressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10446,6 +10488,20 @@ func (v *AuthorizeSecurityGroupIngressRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AuthorizeSecurityGroupIngressRequest) Idempotency() (token *string, has bool) {
 	return nil, false
+}
+
+// RequestTags implements wire.Tagging.
+func (v *AuthorizeSecurityGroupIngressRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -10494,6 +10550,20 @@ func (v *CopyImageRequest) AsksDryRun() (asked, has bool) { return v.DryRun != n
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CopyImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *CopyImageRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CopySnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10501,6 +10571,20 @@ func (v *CopySnapshotRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CopySnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CopySnapshotRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateCapacityReservationRequest) AsksDryRun() (asked, has bool) {
@@ -10510,6 +10594,20 @@ func (v *CreateCapacityReservationRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateCapacityReservationRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateCapacityReservationRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -10536,6 +10634,20 @@ func (v *CreateDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateDhcpOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateDhcpOptionsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateEgressOnlyInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10546,6 +10658,20 @@ func (v *CreateEgressOnlyInternetGatewayRequest) Idempotency() (token *string, h
 	return v.ClientToken, true
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateEgressOnlyInternetGatewayRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateFleetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10553,6 +10679,20 @@ func (v *CreateFleetRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateFleetRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateFleetRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateFlowLogsRequest) AsksDryRun() (asked, has bool) {
@@ -10562,6 +10702,20 @@ func (v *CreateFlowLogsRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateFlowLogsRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateFlowLogsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10569,6 +10723,20 @@ func (v *CreateImageRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateImageRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateImageRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateInstanceConnectEndpointRequest) AsksDryRun() (asked, has bool) {
@@ -10580,6 +10748,20 @@ func (v *CreateInstanceConnectEndpointRequest) Idempotency() (token *string, has
 	return v.ClientToken, true
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateInstanceConnectEndpointRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10587,6 +10769,20 @@ func (v *CreateInternetGatewayRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateInternetGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateInternetGatewayRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateKeyPairRequest) AsksDryRun() (asked, has bool) {
@@ -10596,6 +10792,20 @@ func (v *CreateKeyPairRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateKeyPairRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateKeyPairRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLaunchTemplateRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10604,6 +10814,20 @@ func (v *CreateLaunchTemplateRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateLaunchTemplateRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateLaunchTemplateRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -10626,6 +10850,20 @@ func (v *CreateManagedPrefixListRequest) Idempotency() (token *string, has bool)
 	return v.ClientToken, true
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateManagedPrefixListRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNatGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10633,6 +10871,20 @@ func (v *CreateNatGatewayRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateNatGatewayRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateNatGatewayRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNetworkAclEntryRequest) AsksDryRun() (asked, has bool) {
@@ -10650,6 +10902,20 @@ func (v *CreateNetworkAclRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateNetworkAclRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateNetworkAclRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateNetworkInsightsPathRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10658,6 +10924,20 @@ func (v *CreateNetworkInsightsPathRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateNetworkInsightsPathRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateNetworkInsightsPathRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -10670,6 +10950,20 @@ func (v *CreateNetworkInterfaceRequest) Idempotency() (token *string, has bool) 
 	return v.ClientToken, true
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateNetworkInterfaceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePlacementGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10677,6 +10971,20 @@ func (v *CreatePlacementGroupRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreatePlacementGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreatePlacementGroupRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateReplaceRootVolumeTaskRequest) AsksDryRun() (asked, has bool) {
@@ -10686,6 +10994,20 @@ func (v *CreateReplaceRootVolumeTaskRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateReplaceRootVolumeTaskRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateReplaceRootVolumeTaskRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -10704,6 +11026,20 @@ func (v *CreateRouteTableRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateRouteTableRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateRouteTableRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSecurityGroupRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10711,6 +11047,20 @@ func (v *CreateSecurityGroupRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateSecurityGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateSecurityGroupRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSnapshotRequest) AsksDryRun() (asked, has bool) {
@@ -10720,6 +11070,20 @@ func (v *CreateSnapshotRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateSnapshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateSnapshotRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSnapshotsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10727,6 +11091,20 @@ func (v *CreateSnapshotsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateSnapshotsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateSnapshotsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSubnetCidrReservationRequest) AsksDryRun() (asked, has bool) {
@@ -10738,6 +11116,20 @@ func (v *CreateSubnetCidrReservationRequest) Idempotency() (token *string, has b
 	return nil, false
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateSubnetCidrReservationRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateSubnetRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -10746,11 +11138,33 @@ func (v *CreateSubnetRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateSubnetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateSubnetRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateTagsRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTagsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVolumeRequest) AsksDryRun() (asked, has bool) {
@@ -10759,6 +11173,20 @@ func (v *CreateVolumeRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateVolumeRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateVolumeRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
@@ -10770,11 +11198,39 @@ func (v *CreateVpcPeeringConnectionRequest) Idempotency() (token *string, has bo
 	return nil, false
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateVpcPeeringConnectionRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpcRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateVpcRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateVpcRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
@@ -10975,6 +11431,14 @@ func (v *DeleteTagsRequest) AsksDryRun() (asked, has bool) { return v.DryRun != 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *DeleteTagsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVolumeRequest) AsksDryRun() (asked, has bool) {
@@ -11800,6 +12264,20 @@ func (v *ExportImageRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ExportImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *ExportImageRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -11958,6 +12436,20 @@ func (v *ImportImageRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ImportImageRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *ImportImageRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportKeyPairRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -11966,6 +12458,20 @@ func (v *ImportKeyPairRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ImportKeyPairRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *ImportKeyPairRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportSnapshotRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -11973,6 +12479,20 @@ func (v *ImportSnapshotRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ImportSnapshotRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *ImportSnapshotRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListImagesInRecycleBinRequest) AsksDryRun() (asked, has bool) {
@@ -12262,6 +12782,20 @@ func (v *RegisterImageRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RegisterImageRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *RegisterImageRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RejectVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -12358,6 +12892,20 @@ func (v *RequestSpotInstancesRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RequestSpotInstancesRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *RequestSpotInstancesRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -12476,6 +13024,20 @@ func (v *RunInstancesRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RunInstancesRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
+// RequestTags implements wire.Tagging.
+func (v *RunInstancesRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartInstancesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
@@ -12492,6 +13054,20 @@ func (v *StartNetworkInsightsAnalysisRequest) AsksDryRun() (asked, has bool) {
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StartNetworkInsightsAnalysisRequest) Idempotency() (token *string, has bool) {
 	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *StartNetworkInsightsAnalysisRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.

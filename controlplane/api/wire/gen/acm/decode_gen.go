@@ -242,6 +242,14 @@ func (v *AddTagsToCertificateRequest) AsksDryRun() (asked, has bool) { return fa
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AddTagsToCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *AddTagsToCertificateRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -266,6 +274,14 @@ func (v *ImportCertificateRequest) AsksDryRun() (asked, has bool) { return false
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ImportCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *ImportCertificateRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListCertificatesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -283,3 +299,11 @@ func (v *RemoveTagsFromCertificateRequest) AsksDryRun() (asked, has bool) { retu
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RemoveTagsFromCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *RemoveTagsFromCertificateRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}

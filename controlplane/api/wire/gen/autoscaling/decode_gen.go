@@ -2834,6 +2834,14 @@ func (v *CreateAutoScalingGroupType) AsksDryRun() (asked, has bool) { return fal
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateAutoScalingGroupType) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateAutoScalingGroupType) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLaunchConfigurationType) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -2845,6 +2853,14 @@ func (v *CreateOrUpdateTagsType) AsksDryRun() (asked, has bool) { return false, 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateOrUpdateTagsType) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateOrUpdateTagsType) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAutoScalingGroupType) AsksDryRun() (asked, has bool) { return false, false }
@@ -2883,6 +2899,14 @@ func (v *DeleteTagsType) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteTagsType) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *DeleteTagsType) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteWarmPoolType) AsksDryRun() (asked, has bool) { return false, false }

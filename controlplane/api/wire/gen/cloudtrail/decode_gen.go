@@ -505,11 +505,27 @@ func (v *AddTagsRequest) AsksDryRun() (asked, has bool) { return false, false }
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AddTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *AddTagsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagsList {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateTrailRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTrailRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagsList {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteTrailRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -570,6 +586,14 @@ func (v *RemoveTagsRequest) AsksDryRun() (asked, has bool) { return false, false
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RemoveTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *RemoveTagsRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagsList {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartLoggingRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -965,6 +965,14 @@ func (v *PutCompositeAlarmInput) AsksDryRun() (asked, has bool) { return false, 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutCompositeAlarmInput) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *PutCompositeAlarmInput) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutDashboardInput) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -976,6 +984,14 @@ func (v *PutMetricAlarmInput) AsksDryRun() (asked, has bool) { return false, fal
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutMetricAlarmInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *PutMetricAlarmInput) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutMetricDataInput) AsksDryRun() (asked, has bool) { return false, false }
@@ -995,8 +1011,19 @@ func (v *TagResourceInput) AsksDryRun() (asked, has bool) { return false, false 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceInput) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceInput) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceInput) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceInput) RemovedTagKeys() []string { return v.TagKeys }

@@ -913,6 +913,11 @@ func (v *CreateLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return f
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateLifecyclePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateLifecyclePolicyRequest) RequestTags() (out []query.Tag) {
+	return query.TagsOfMap(v.Tags)
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -943,11 +948,19 @@ func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	return query.TagsOfMap(v.Tags)
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateLifecyclePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -237,3 +237,11 @@ func (v *StartSnapshotRequest) AsksDryRun() (asked, has bool) { return false, fa
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StartSnapshotRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// RequestTags implements wire.Tagging.
+func (v *StartSnapshotRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}

@@ -1008,6 +1008,14 @@ func (v *PutRuleRequest) AsksDryRun() (asked, has bool) { return false, false }
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutRuleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *PutRuleRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutTargetsRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -1026,6 +1034,14 @@ func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TestEventPatternRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -1037,3 +1053,6 @@ func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, fa
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.TagKeys }

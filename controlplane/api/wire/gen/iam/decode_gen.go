@@ -2642,6 +2642,14 @@ func (v *CreateInstanceProfileRequest) AsksDryRun() (asked, has bool) { return f
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateInstanceProfileRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLoginProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -2656,11 +2664,27 @@ func (v *CreateOpenIDConnectProviderRequest) Idempotency() (token *string, has b
 	return nil, false
 }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateOpenIDConnectProviderRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreatePolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreatePolicyRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreatePolicyVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -2674,6 +2698,14 @@ func (v *CreateRoleRequest) AsksDryRun() (asked, has bool) { return false, false
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateRoleRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateServiceLinkedRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -2686,11 +2718,27 @@ func (v *CreateUserRequest) AsksDryRun() (asked, has bool) { return false, false
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateUserRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateUserRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVirtualMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateVirtualMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateVirtualMFADeviceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeactivateMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3212,11 +3260,27 @@ func (v *TagInstanceProfileRequest) AsksDryRun() (asked, has bool) { return fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagInstanceProfileRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *TagMFADeviceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3224,11 +3288,27 @@ func (v *TagOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { retur
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagOpenIDConnectProviderRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagOpenIDConnectProviderRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *TagPolicyRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3236,11 +3316,27 @@ func (v *TagRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagRoleRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TagUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagUserRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *TagUserRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3248,11 +3344,17 @@ func (v *UntagInstanceProfileRequest) AsksDryRun() (asked, has bool) { return fa
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagInstanceProfileRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagInstanceProfileRequest) RemovedTagKeys() []string { return v.TagKeys }
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagMFADeviceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagMFADeviceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagMFADeviceRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagOpenIDConnectProviderRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3262,11 +3364,17 @@ func (v *UntagOpenIDConnectProviderRequest) Idempotency() (token *string, has bo
 	return nil, false
 }
 
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagOpenIDConnectProviderRequest) RemovedTagKeys() []string { return v.TagKeys }
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagPolicyRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagRoleRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -3274,11 +3382,17 @@ func (v *UntagRoleRequest) AsksDryRun() (asked, has bool) { return false, false 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagRoleRequest) RemovedTagKeys() []string { return v.TagKeys }
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagUserRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagUserRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagUserRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAccessKeyRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -919,6 +919,14 @@ func (v *CreateKeyRequest) AsksDryRun() (asked, has bool) { return false, false 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateKeyRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateKeyRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.TagKey, Value: t.TagValue})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DecryptRequest) AsksDryRun() (asked, has bool) { return v.DryRun != nil && *v.DryRun, true }
 
@@ -1091,11 +1099,22 @@ func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.TagKey, Value: t.TagValue})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateAliasRequest) AsksDryRun() (asked, has bool) { return false, false }

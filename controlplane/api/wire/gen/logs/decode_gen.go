@@ -607,6 +607,11 @@ func (v *CreateLogGroupRequest) AsksDryRun() (asked, has bool) { return false, f
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateLogGroupRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *CreateLogGroupRequest) RequestTags() (out []query.Tag) {
+	return query.TagsOfMap(v.Tags)
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateLogStreamRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -717,6 +722,11 @@ func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	return query.TagsOfMap(v.Tags)
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TestMetricFilterRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -728,3 +738,6 @@ func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, fa
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.TagKeys }

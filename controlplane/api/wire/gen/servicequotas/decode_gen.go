@@ -365,8 +365,19 @@ func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, fals
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.TagKeys }

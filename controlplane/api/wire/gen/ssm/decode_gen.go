@@ -413,6 +413,14 @@ func (v *AddTagsToResourceRequest) AsksDryRun() (asked, has bool) { return false
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AddTagsToResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *AddTagsToResourceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteParameterRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -473,11 +481,22 @@ func (v *PutParameterRequest) AsksDryRun() (asked, has bool) { return false, fal
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutParameterRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *PutParameterRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveTagsFromResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *RemoveTagsFromResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *RemoveTagsFromResourceRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnlabelParameterVersionRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -264,6 +264,14 @@ func (v *AssumeRoleRequest) AsksDryRun() (asked, has bool) { return false, false
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AssumeRoleRequest) Idempotency() (token *string, has bool) { return nil, false }
 
+// RequestTags implements wire.Tagging.
+func (v *AssumeRoleRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssumeRoleWithWebIdentityRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -295,6 +303,14 @@ func (v *GetFederationTokenRequest) AsksDryRun() (asked, has bool) { return fals
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *GetFederationTokenRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *GetFederationTokenRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetSessionTokenRequest) AsksDryRun() (asked, has bool) { return false, false }

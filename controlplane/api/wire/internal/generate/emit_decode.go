@@ -28,6 +28,7 @@ func (g *generator) decoders() error {
 	}
 	for _, name := range sorted(g.roots) {
 		g.traits(name)
+		g.tagAccessors(name)
 	}
 	return nil
 }

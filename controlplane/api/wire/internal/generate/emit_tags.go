@@ -1,0 +1,42 @@
+package main
+
+import "slices"
+
+// tagMembers are the members with which a request tags the resource that it is about. Other members, such as
+// ResourceTags, select resources.
+var tagMembers = []string{"Tags", "TagsList", "TagSpecifications"}
+
+// tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
+func (g *generator) tagAccessors(request string) {
+	for _, m := range g.Shapes[request].Members {
+		f, s := field(m.Name), g.Shapes[m.Shape]
+		if !slices.Contains(tagMembers, f) && f != "TagKeys" {
+			continue
+		}
+		if g.goType(m.Shape) == "[]string" {
+			g.printf("\n// RemovedTagKeys implements wire.Untagging.\nfunc (v *%s) RemovedTagKeys() []string { return v.%s }\n", request, f)
+			continue
+		}
+		g.printf("\n// RequestTags implements wire.Tagging.\nfunc (v *%s) RequestTags() (out []query.Tag) {\n", request)
+		if s.Type == "map" {
+			g.printf("return query.TagsOfMap(v.%s)\n}\n", f)
+			continue
+		}
+		g.printf("for _, t := range v.%s {\n%s}\nreturn out\n}\n", f, g.appendTag(g.Shapes[s.Member.Shape]))
+	}
+}
+
+// appendTag returns the statement that appends the list item t to out.
+func (g *generator) appendTag(item *shape) string {
+	has := func(name string) bool {
+		return slices.ContainsFunc(item.Members, func(m member) bool { return field(m.Name) == name })
+	}
+	switch {
+	case has("Tags"):
+		return "for _, x := range t.Tags {\ntag := query.Tag{Key: x.Key, Value: x.Value}\n" +
+			"if t.ResourceType != nil {\ntag.ResourceType = *t.ResourceType\n}\nout = append(out, tag)\n}\n"
+	case has("TagKey"):
+		return "out = append(out, query.Tag{Key: t.TagKey, Value: t.TagValue})\n"
+	}
+	return "out = append(out, query.Tag{Key: t.Key, Value: t.Value})\n"
+}

@@ -1,0 +1,160 @@
+package kit
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
+)
+
+// Delegate returns the record that lets a service act for the caller later. Store it with the resource, whose ARN is
+// source. If role is empty, the service will have the caller's own permissions. Otherwise the caller must be allowed
+// to pass the role, and the role must trust the service.
+func (e *Env) Delegate(c *action.Call, service, role, source string) (model.Delegation, error) {
+	if role == "" {
+		return ofCaller(c, service)
+	}
+	if err := e.Require(c, PassRole(role, service, source)); err != nil {
+		return model.Delegation{}, err
+	}
+	found := Role(c, c.Account, role)
+	if found == nil {
+		return model.Delegation{}, denied("The role %s does not exist in this account.", apierr.Clip(role))
+	}
+	return model.Delegation{Service: service, Principal: found.ID, Passed: true}, e.checkTrust(c, found, service, source)
+}
+
+func ofCaller(c *action.Call, service string) (model.Delegation, error) {
+	who := c.Identity
+	d := model.Delegation{Service: service, From: who.From, VPC: who.VPC, Secure: who.Secure}
+	if s := who.Session; s != nil {
+		d.Principal, d.Session, d.Federated = s.Role, s.Name, s.Federated
+		d.Policies, d.Tags, d.MFA = s.Policies, s.Tags, !s.MFA.IsZero()
+	}
+	if d.Principal == "" && who.User != "" && who.User != "root" {
+		user := store.Identities.First(c, "name", store.IAMName(c.Account, model.IAMUser, who.User))
+		if user == nil {
+			return d, denied("The user %s no longer exists.", who.User)
+		}
+		d.Principal = user.ID
+	}
+	return d, nil
+}
+
+// Role returns an account's role by its ARN, or nil.
+func Role(r store.Reader, account, role string) *model.Identity {
+	a, _ := arn.Parse(role)
+	found := store.Identities.First(r, "name", store.IAMName(account, model.IAMRole, a.Name()))
+	if found == nil || found.ARN() != role {
+		return nil
+	}
+	return found
+}
+
+func (e *Env) checkTrust(r store.Reader, role *model.Identity, service, source string) error {
+	ok, err := e.Access.Trusts(r, role, service, source)
+	if err == nil && !ok {
+		return denied("The role %s does not trust %s. Allow that service sts:AssumeRole in the role's trust policy.", role.ARN(), service)
+	}
+	return err
+}
+
+func denied(format string, args ...any) error {
+	return apierr.WithStatus(http.StatusForbidden, "AccessDenied", format, args...)
+}
+
+// ActFor returns the call in which a service acts on behalf of the resource with the ARN source. Pass it to Do, which
+// authorizes each action by the policies of that moment. It fails if the user or role is gone, or if a passed role no
+// longer trusts the service.
+//
+// A zero Delegation acts as the account's root. Rows from before schema 8 have it, and so does the operator.
+func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d model.Delegation, source string) (*action.Call, error) {
+	who := action.Identity{
+		Account: owner.Account, Region: owner.Region, User: "root", Via: d.Service,
+		From: d.From, VPC: d.VPC, Secure: d.Secure || d.Passed || d.Service == "",
+	}
+	session := &action.Session{
+		Name: d.Session, Federated: d.Federated, Policies: d.Policies, Tags: d.Tags, Issued: tx.Now(), Ends: tx.Now().Add(time.Hour),
+	}
+	if d.MFA {
+		session.MFA = tx.Now()
+	}
+	if d.MFA || d.Federated != "" {
+		who.Session = session
+	}
+	switch principal := store.Identities.Get(tx, d.Principal); {
+	case d.Principal == "":
+	case principal == nil:
+		return nil, denied("The user or role that %s acts for was deleted. Update it as a user who has the permissions.", source)
+	case principal.Kind == model.IAMUser:
+		who.User = principal.Name
+	default:
+		who.User, who.Session, session.Role, session.RoleName = "", session, principal.ID, principal.Name
+		if d.Passed {
+			session.Name, _, _ = strings.Cut(d.Service, ".")
+			if err := e.checkTrust(tx, principal, d.Service, source); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return &action.Call{Tx: tx, Context: ctx, Account: owner.Account, Region: owner.Region, Actor: source, Identity: who}, nil
+}
+
+// Check returns an error unless the caller may make a request, such as "ec2:StopInstances". It runs nothing.
+func (e *Env) Check(c *action.Call, name string, in wire.Input) error {
+	_, err := e.authorize(c, name, in)
+	return err
+}
+
+func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Action[*action.Call], error) {
+	service, name, _ := strings.Cut(name, ":")
+	of := e.Registry.Service(service)
+	if of == nil {
+		return nil, fmt.Errorf("kit: the service %s is not installed", service)
+	}
+	a, err := e.Registry.Find(of, name)
+	if err != nil {
+		return nil, err
+	}
+	return a, e.Access.Authorize(c, wire.Access{Action: of.Action(name), Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) }})
+}
+
+// Do authorizes and runs another service's action, such as "ec2:RunInstances", in the call's transaction. It is the
+// only way for one service to call another. c is the client's call, or one from ActFor.
+func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, error) {
+	a, err := e.authorize(c, name, in)
+	if err != nil {
+		return nil, err
+	}
+	inner := *c // the inner action must not change what the outer one has made
+	out, err := a.Call(&inner, in)
+	if err != nil {
+		return nil, err
+	}
+	return out.(*Out), nil
+}
+
+// Finding is a stored resource that acts with more permissions than it would be given today, or that can no longer act.
+// `mica doctor` lists them.
+type Finding struct {
+	Resource string // an ARN
+	Problem  string // a sentence that says what to do
+}
+
+// Findings returns the findings of all services.
+func (e *Env) Findings(ctx context.Context, v store.View) (all []Finding) {
+	for _, s := range e.Services {
+		if s.Findings != nil {
+			all = append(all, s.Findings(ctx, v.ReadOnly())...)
+		}
+	}
+	return all
+}

@@ -1,0 +1,121 @@
+// Package kit has what all AWS services share: the value that describes a service, the environment that it runs in,
+// the tag rule, the pager, and the way to act for a user. DESIGN.md explains how to write a service.
+package kit
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Registry holds the actions of all services.
+type Registry = wire.Registry[*action.Call]
+
+// Service is everything that the rest of Mica needs to know about one AWS service.
+type Service struct {
+	// API is the generated description of the service's protocol.
+	API *wire.Service
+	// Register adds the actions, and says which resources their requests are about.
+	Register func(*Registry)
+	// Loops run on the leader.
+	Loops []reconcile.Loop
+	// Gauges reports the metrics that follow from the state. It is called once a minute, and may be nil.
+	Gauges func(store.Reader, metric.Gauge)
+	// Findings checks the delegations that the service has stored. It may be nil.
+	Findings func(ctx context.Context, tx *store.Tx) []Finding
+	// Quotas are shown and raised by Service Quotas and by `mica quota`.
+	Quotas []quota.Quota
+	// Policies are the AWS managed policies that are named after this service.
+	Policies []Policy
+
+	// Tags returns the tags of one of the service's resources. It returns nil unless the resource exists and
+	// belongs to the call's account. The front turns the tags into aws:ResourceTag.
+	Tags func(c *action.Call, resource arn.ARN) model.Tags
+	// TagKey is the service's own name for aws:ResourceTag, such as "ec2:ResourceTag", if it has one.
+	TagKey string
+
+	// Sensitive names, by action, a member whose values the audit trail hides. Members with a name like
+	// Password or UserData are always hidden.
+	Sensitive map[string]string
+}
+
+// Env is what services may use besides the state. Tests leave out what they do not need.
+type Env struct {
+	Log *slog.Logger
+	// Operator is the id of the operator's account.
+	Operator string
+	// Keys seal the secrets in the state.
+	Keys *seal.Keyring
+	// Metrics stores samples.
+	Metrics metric.Store
+	// Mail reports whether the servers have a mail server.
+	Mail bool
+	// CheckTarget returns an error if an account may not send events to a target.
+	CheckTarget func(account, target string) error
+	// LookupCalls searches the audit trails of all servers.
+	LookupCalls func(ctx context.Context, q trail.Query) (trail.Found, error)
+	// Command sends a command to a host and waits for the reply.
+	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+
+	// The remaining fields connect services to each other. Install and the services' constructors set them.
+
+	// Access decides what callers may do. The service iam sets it.
+	Access Access
+	// Parameter returns the value of an SSM parameter that the caller may read. The service ssm sets it.
+	Parameter func(c *action.Call, name string) (string, error)
+	// Alarms are the actions that alarms can take. Each service adds its own.
+	Alarms *alarm.Actions
+	// Registry and Services are complete once Install has returned.
+	Registry *Registry
+	Services []Service
+}
+
+// Install builds services in the given order, and then registers their actions. It returns the completed environment.
+func Install(env Env, constructors ...func(*Env) Service) *Env {
+	env.Registry, env.Alarms = wire.NewRegistry[*action.Call](), new(alarm.Actions)
+	if env.Log == nil {
+		env.Log = slog.New(slog.DiscardHandler)
+	}
+	for _, build := range constructors {
+		env.Services = append(env.Services, build(&env))
+	}
+	for _, s := range env.Services {
+		env.Registry.Add(s.API)
+		s.Register(env.Registry)
+		if s.Tags != nil {
+			env.Registry.TagsOf(s.API, s.TagKey, func(c *action.Call, a arn.ARN) map[string]string { return s.Tags(c, a) })
+		}
+		for name, member := range s.Sensitive {
+			env.Registry.Sensitive(s.API, name, member)
+		}
+	}
+	return &env
+}
+
+// Loops returns the control loops of all services.
+func (e *Env) Loops() (all []reconcile.Loop) {
+	for _, s := range e.Services {
+		all = append(all, s.Loops...)
+	}
+	return all
+}
+
+// Quotas returns the quotas of all services.
+func (e *Env) Quotas() (all []quota.Quota) {
+	for _, s := range e.Services {
+		all = append(all, s.Quotas...)
+	}
+	return all
+}
