@@ -57,13 +57,16 @@ func (r *Registry[C]) Resources(a *Action[C], c C, in Input) []Resource {
 	} else if of := r.about[a.Of.Name]; of != nil {
 		all = of(c, a.Name, in)
 	}
-	if len(all) == 0 {
+	if _, tags := in.(Tagging); tags && len(all) == 0 {
 		all = []Resource{{ARN: "*"}}
 	}
 	all = r.WithResourceTags(c, all)
 	setRequestTags(a.Of, in, all)
 	return all
 }
+
+// NewInput returns an empty request of the action.
+func (a *Action[C]) NewInput() Input { return a.newInput() }
 
 // SaysResources reports whether a service has said what its requests are about.
 func (r *Registry[C]) SaysResources(s *Service) bool { return r.about[s.Name] != nil }

@@ -17,6 +17,9 @@ type Actions struct{ of map[string]Action }
 type Action struct {
 	// Check reports why an alarm cannot have an ARN; nil takes all.
 	Check func(r store.Reader, a *model.Alarm, arn string) error
+	// Allowed returns an error unless the user or role that the alarm acts for may take the action. It is asked when
+	// the alarm is saved, and before each Do. Nil is for notifications, which need no permission.
+	Allowed func(ctx context.Context, tx *store.Tx, a *model.Alarm, arn string) error
 	// Do does it, in the transaction that changes the alarm's state. What it cannot do it must say before it writes: the
 	// state changes all the same, and the alarm's history has the error.
 	Do func(ctx context.Context, tx *store.Tx, h Happened) error

@@ -46,6 +46,11 @@ type Service struct {
 	// TagKey is the service's own name for aws:ResourceTag, such as "ec2:ResourceTag", if it has one.
 	TagKey string
 
+	// UnsetKeys are the condition keys that AWS documents for the service but that cannot apply here, each with the
+	// reason. An entry is a key, or an action, a space and a key; * stands for any characters. The key "resource"
+	// means that the action is authorized on "*" although AWS documents a resource type.
+	UnsetKeys map[string]string
+
 	// Sensitive names, by action, a member whose values the audit trail hides. Members with a name like
 	// Password or UserData are always hidden.
 	Sensitive map[string]string

@@ -41,9 +41,8 @@ type Cloud struct {
 	t   testing.TB
 }
 
-// New serves a cloud until the test ends. Change, unless it is nil, may set what the services and
-// the front need; through has the front use another DB over the cloud's.
-func New(t testing.TB, change func(*services.Config, *server.Config), through ...func(store.DB) store.DB) *Cloud {
+// NewDB returns the state of a new Cloud.
+func NewDB(t testing.TB) *store.Memory {
 	t.Helper()
 	db := store.NewMemory()
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) (err error) {
@@ -59,6 +58,14 @@ func New(t testing.TB, change func(*services.Config, *server.Config), through ..
 	if err != nil {
 		t.Fatal(err)
 	}
+	return db
+}
+
+// New serves a cloud until the test ends. Change, unless it is nil, may set what the services and
+// the front need; through has the front use another DB over the cloud's.
+func New(t testing.TB, change func(*services.Config, *server.Config), through ...func(store.DB) store.DB) *Cloud {
+	t.Helper()
+	db := NewDB(t)
 	deps := services.Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: Region, Zones: []ec2.Zone{{Name: Zone, ID: "euc1-az1"}}}}, PublicPool: netip.MustParsePrefix("100.127.0.0/24")}}
 	cfg := server.Config{Regions: []string{Region}, Log: slog.New(slog.DiscardHandler)}
 	if change != nil {
