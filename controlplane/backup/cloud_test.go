@@ -75,7 +75,7 @@ func newCloud(t *testing.T, dir string, db *store.Memory) *cloud {
 	c := &cloud{t: t, dir: dir, db: db, events: eventbus.Wrap(db), places: map[string]*snapshot.Place{}, disks: map[string][]byte{}, images: map[string][]byte{}, failing: map[string]string{}}
 	regions := []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}}
 	c.Service = &Service{
-		DB: c.events, Hosts: c, Log: slog.New(slog.DiscardHandler), Operator: account, Registry: services.New(services.Config{EC2: ec2.Deps{Regions: regions, Types: ec2.StandardTypes()}}).Registry,
+		DB: c.events, Hosts: c, Log: slog.New(slog.DiscardHandler), Operator: account, Services: services.New(services.Config{EC2: ec2.Deps{Regions: regions, Types: ec2.StandardTypes()}}),
 		WriteState: func(_ context.Context, w io.Writer) error { _, err := db.Snapshot().WriteTo(w); return err },
 		ReadState: func(b []byte) (store.View, error) {
 			saved, err := openSaved("", b)

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -23,13 +22,13 @@ import (
 // tagRestoredFrom names the original on a copy.
 const tagRestoredFrom = "mica:restored-from"
 
+// ec2 runs an action as the root of an account. Only the operator can ask for a restore.
 func (s *Service) ec2(ctx context.Context, tx *store.Tx, of model.Owned, name string, in wire.Input) (wire.Output, error) {
-	a, err := s.Registry.Find(wire.EC2, name)
+	c, err := s.Services.ActFor(ctx, tx, of, model.Delegation{}, "operator")
 	if err != nil {
 		return nil, err
 	}
-	who := action.Identity{Account: of.Account, Region: of.Region, Service: "ec2", User: "root", Secure: true}
-	return a.Call(&action.Call{Tx: tx, Context: ctx, Account: of.Account, Region: of.Region, Actor: "operator", Identity: who}, in)
+	return s.Services.Run(c, "ec2:"+name, in)
 }
 
 // copyTags returns the tags of an original that a user could have set, and the original's id.

@@ -13,9 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -42,8 +41,8 @@ type Service struct {
 	// Operator is the account and region that receive events about backups.
 	Operator  model.Owned
 	Placement scheduler.Policy
-	// Registry has EC2's actions, for restoring an instance as a copy.
-	Registry *wire.Registry[*action.Call]
+	// Services has EC2's actions, for restoring an instance as a copy.
+	Services *kit.Env
 	// WriteState writes what a restore begins with, and ReadState reads the rows of that again.
 	WriteState func(ctx context.Context, w io.Writer) error
 	ReadState  func(saved []byte) (store.View, error)

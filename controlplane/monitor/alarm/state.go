@@ -3,10 +3,10 @@ package alarm
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Actions are what alarms may do, by the service that their ARNs name: "autoscaling" of arn:aws:autoscaling:... Services add
@@ -44,11 +44,20 @@ func (x *Actions) Add(service string, a Action) {
 	x.of[service] = a
 }
 
-func serviceOf(arn string) string {
-	if parts := strings.SplitN(arn, ":", 4); len(parts) == 4 && parts[0] == "arn" {
-		return parts[2]
+func serviceOf(target string) string {
+	a, _ := arn.Parse(target)
+	return a.Service
+}
+
+// NeedsPermission reports whether an action is more than a notification.
+func (x *Actions) NeedsPermission(target string) bool { return x.of[serviceOf(target)].Allowed != nil }
+
+// Allowed returns an error unless the user or role that an alarm acts for may take an action.
+func (x *Actions) Allowed(ctx context.Context, tx *store.Tx, a *model.Alarm, target string) error {
+	if !x.NeedsPermission(target) {
+		return nil
 	}
-	return ""
+	return x.of[serviceOf(target)].Allowed(ctx, tx, a, target)
 }
 
 // Check reports why an alarm cannot do something.
@@ -119,6 +128,9 @@ func (x *Actions) act(ctx context.Context, tx *store.Tx, a *model.Alarm, was str
 		}
 		err := fmt.Errorf("there is no service %q here", serviceOf(arn))
 		if ok {
+			err = x.Allowed(ctx, tx, a, arn)
+		}
+		if err == nil {
 			err = do.Do(ctx, tx, Happened{Alarm: a, ARN: arn, Was: was, Value: newest})
 		}
 		if again {

@@ -28,45 +28,11 @@ func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Service: service, Name: "DisableAlarmActions", Mutates: true, Resource: resource}, func(c *action.Call, in *cloudwatch.DisableAlarmActionsInput) (*cloudwatch.DisableAlarmActionsResult, error) {
 		return nil, quiet(c, in.AlarmNames, true)
 	})
-	wire.Resources(r, "cloudwatch:PutMetricAlarm", func(c *action.Call, in *cloudwatch.PutMetricAlarmInput) []wire.Resource {
-		return alarmsNamed(c, *in.AlarmName)
-	})
-	wire.Resources(r, "cloudwatch:PutCompositeAlarm", func(c *action.Call, in *cloudwatch.PutCompositeAlarmInput) []wire.Resource {
-		return alarmsNamed(c, *in.AlarmName)
-	})
-	wire.Resources(r, "cloudwatch:DeleteAlarms", func(c *action.Call, in *cloudwatch.DeleteAlarmsInput) []wire.Resource {
-		return alarmsNamed(c, in.AlarmNames...)
-	})
-	wire.Resources(r, "cloudwatch:SetAlarmState", func(c *action.Call, in *cloudwatch.SetAlarmStateInput) []wire.Resource {
-		return alarmsNamed(c, *in.AlarmName)
-	})
-	wire.Resources(r, "cloudwatch:EnableAlarmActions", func(c *action.Call, in *cloudwatch.EnableAlarmActionsInput) []wire.Resource {
-		return alarmsNamed(c, in.AlarmNames...)
-	})
-	wire.Resources(r, "cloudwatch:DisableAlarmActions", func(c *action.Call, in *cloudwatch.DisableAlarmActionsInput) []wire.Resource {
-		return alarmsNamed(c, in.AlarmNames...)
-	})
-}
-
-func owned(c *action.Call) model.Owned { return c.Owner() }
-
-// alarmsNamed is what policies see of alarms.
-func alarmsNamed(c *action.Call, names ...string) (out []wire.Resource) {
-	for _, name := range names {
-		res := wire.Resource{ARN: (&model.Alarm{Owned: owned(c), Name: name}).ARN(), Keys: map[string][]string{}}
-		if a := alarm.Get(c, owned(c), name); a != nil {
-			for k, v := range a.Tags {
-				res.Keys["aws:ResourceTag/"+k] = []string{v}
-			}
-		}
-		out = append(out, res)
-	}
-	return out
 }
 
 // alarmNamed returns the caller's alarm of a name.
 func alarmNamed(c *action.Call, name string) (*model.Alarm, error) {
-	a := alarm.Get(c, owned(c), name)
+	a := alarm.Get(c, c.Owner(), name)
 	if a == nil {
 		return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFound", "There is no alarm %.255s in %s.", name, c.Region)
 	}
@@ -79,7 +45,7 @@ func deleteAlarms(c *action.Call, in *cloudwatch.DeleteAlarmsInput) (*cloudwatch
 		if _, err := alarmNamed(c, name); err != nil {
 			return nil, err
 		}
-		if err := alarm.Remove(c.Tx, owned(c), name); err != nil {
+		if err := alarm.Remove(c.Tx, c.Owner(), name); err != nil {
 			return nil, err
 		}
 	}
@@ -98,7 +64,7 @@ func (a *api) setAlarmState(c *action.Call, in *cloudwatch.SetAlarmStateInput) (
 // quiet turns the actions of alarms off or on. Names that are not there are passed over, as CloudWatch does.
 func quiet(c *action.Call, names []string, off bool) error {
 	for _, name := range names {
-		row := alarm.Get(c, owned(c), name)
+		row := alarm.Get(c, c.Owner(), name)
 		if row == nil || row.Quiet == off {
 			continue
 		}

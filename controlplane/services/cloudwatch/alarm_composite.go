@@ -15,7 +15,7 @@ import (
 
 func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarmInput) (*cloudwatch.PutCompositeAlarmResult, error) {
 	row := model.Alarm{
-		Owned: owned(c), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Rule: *in.AlarmRule,
+		Owned: c.Owner(), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Rule: *in.AlarmRule,
 		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
 		Suppressor: nameIn(c, ptr.Val(in.ActionsSuppressor)), Wait: time.Duration(ptr.Val(in.ActionsSuppressorWaitPeriod)) * time.Second, Extension: time.Duration(ptr.Val(in.ActionsSuppressorExtensionPeriod)) * time.Second,
 	}
@@ -40,7 +40,7 @@ func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarm
 		}
 	}
 	row.Children = slices.Compact(slices.Sorted(slices.Values(names)))
-	return nil, a.keep(c, row, in.Tags)
+	return nil, a.keep(c, row, in.RequestTags())
 }
 
 // leads returns how an alarm depends on another, or nil.

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -38,10 +38,6 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 	if len(kinds) == 0 {
 		kinds = []string{ofMetrics}
 	}
-	page, err := alarmPage(c, "DescribeAlarms", in.MaxRecords, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
 	family, err := relatives(c, in)
 	if err != nil {
 		return nil, err
@@ -50,19 +46,26 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 		does := func(arn string) bool { return strings.HasPrefix(arn, ptr.Val(in.ActionPrefix)) }
 		return (family != nil || slices.Contains(kinds, kindOf(a.Rule != ""))) && (family == nil || family[a.Name]) &&
 			(in.StateValue == nil || a.State == *in.StateValue) && strings.HasPrefix(a.Name, ptr.Val(in.AlarmNamePrefix)) &&
-			(in.ActionPrefix == nil || slices.ContainsFunc(slices.Concat(a.OnOK, a.OnAlarm, a.OnNoData), does))
+			(in.ActionPrefix == nil || slices.ContainsFunc(a.AllActions(), does))
 	}
-	all := iter.Seq[*model.Alarm](alarm.Of(c, owned(c), max(page.After(), ptr.Val(in.AlarmNamePrefix))))
-	if len(in.AlarmNames) > 0 {
-		all = func(yield func(*model.Alarm) bool) {
+	from := func(name string) iter.Seq[*model.Alarm] {
+		if len(in.AlarmNames) == 0 {
+			return alarm.Of(c, c.Owner(), max(name, ptr.Val(in.AlarmNamePrefix)))
+		}
+		return func(yield func(*model.Alarm) bool) {
 			for _, name := range slices.Compact(slices.Sorted(slices.Values(in.AlarmNames))) {
-				if a := alarm.Get(c, owned(c), name); a != nil && !yield(a) {
+				if a := alarm.Get(c, c.Owner(), name); a != nil && !yield(a) {
 					return
 				}
 			}
 		}
 	}
-	rows, next := wire.Take(page, all, func(a *model.Alarm) string { return a.Name }, match)
+	rows, next, err := kit.Page(c, pager(100), in.MaxRecords, in.NextToken, kit.Listing[*model.Alarm]{
+		Name: "DescribeAlarms", From: from, Key: func(a *model.Alarm) string { return a.Name }, Match: match,
+	})
+	if err != nil {
+		return nil, err
+	}
 	out := &cloudwatch.DescribeAlarmsOutput{MetricAlarms: []*cloudwatch.MetricAlarm{}, CompositeAlarms: []*cloudwatch.CompositeAlarm{}, NextToken: next}
 	for _, a := range rows {
 		if a.Rule != "" {
@@ -84,7 +87,7 @@ func relatives(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (map[string]b
 		return nil, invalid("ChildrenOfAlarmName and ParentsOfAlarmName exclude each other.")
 	}
 	out := map[string]bool{}
-	for a := range alarm.Of(c, owned(c), "") {
+	for a := range alarm.Of(c, c.Owner(), "") {
 		if a.Rule == "" {
 			continue
 		}
@@ -104,17 +107,10 @@ func relatives(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (map[string]b
 	return out, nil
 }
 
-func alarmPage(c *action.Call, listing string, most *int64, token *string) (wire.Page, error) {
-	if most == nil {
-		most = new(int64(100))
-	}
-	return wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(listing, c.Account, c.Region), 0, most, token)
-}
-
 func describeAlarmsForMetric(c *action.Call, in *cloudwatch.DescribeAlarmsForMetricInput) (*cloudwatch.DescribeAlarmsForMetricOutput, error) {
 	want := metricOf(*in.Namespace, *in.MetricName, in.Dimensions)
 	out := &cloudwatch.DescribeAlarmsForMetricOutput{MetricAlarms: []*cloudwatch.MetricAlarm{}}
-	for a := range alarm.Of(c, owned(c), "") {
+	for a := range alarm.Of(c, c.Owner(), "") {
 		if slices.ContainsFunc(a.Queries, func(q model.MetricQuery) bool {
 			m := q.Metric
 			return m.Namespace == want.Namespace && m.Name == want.Name && slices.Equal(m.Dimensions, want.Dimensions) &&
@@ -187,10 +183,6 @@ func toQuery(q *model.MetricQuery) *cloudwatch.MetricDataQuery {
 }
 
 func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInput) (*cloudwatch.DescribeAlarmHistoryOutput, error) {
-	page, err := alarmPage(c, "DescribeAlarmHistory"+ptr.Val(in.ScanBy), in.MaxRecords, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
 	var rows []*model.AlarmHistory
 	take := func(h *model.AlarmHistory) {
 		if (in.HistoryItemType == nil || h.Kind == *in.HistoryItemType) && (len(in.AlarmTypes) == 0 || slices.Contains(in.AlarmTypes, kindOf(h.Composite))) &&
@@ -199,12 +191,12 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 		}
 	}
 	if in.AlarmName != nil {
-		for h := range store.AlarmHistory.By(c, "alarm", alarm.ID(owned(c), *in.AlarmName)) {
+		for h := range store.AlarmHistory.By(c, "alarm", alarm.ID(c.Owner(), *in.AlarmName)) {
 			take(h)
 		}
 	} else {
 		for h := range store.AlarmHistory.From(c, store.Key(c.Account, c.Region, "")) {
-			if h.Owned != owned(c) {
+			if h.Owned != c.Owner() {
 				break
 			}
 			take(h)
@@ -221,7 +213,12 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 		}
 		return h.ID
 	}
-	taken, next := wire.Take(page, slices.Values(rows), key, func(*model.AlarmHistory) bool { return true })
+	taken, next, err := kit.Page(c, pager(100), in.MaxRecords, in.NextToken, kit.Listing[*model.AlarmHistory]{
+		Name: "DescribeAlarmHistory" + ptr.Val(in.ScanBy), Rows: slices.Values(rows), Key: key,
+	})
+	if err != nil {
+		return nil, err
+	}
 	out := &cloudwatch.DescribeAlarmHistoryOutput{AlarmHistoryItems: []*cloudwatch.AlarmHistoryItem{}, NextToken: next}
 	for _, h := range taken {
 		out.AlarmHistoryItems = append(out.AlarmHistoryItems, &cloudwatch.AlarmHistoryItem{

@@ -1,18 +1,17 @@
 package cloudwatch
 
 import (
-	"maps"
 	"math"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -21,7 +20,6 @@ func invalid(format string, args ...any) error { return apierr.New("ValidationEr
 
 // The limits on alarms.
 const (
-	maxTags       = 50
 	maxDay        = 86400  // seconds that an alarm with periods under an hour looks back
 	maxWeek       = 604800 // and one with longer periods
 	maxOfAlarm    = 20     // queries
@@ -33,7 +31,7 @@ var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
 
 func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput) (*cloudwatch.PutMetricAlarmResult, error) {
 	row := model.Alarm{
-		Owned: owned(c), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: ptr.Val(in.Threshold),
+		Owned: c.Owner(), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: ptr.Val(in.Threshold),
 		N: int(*in.EvaluationPeriods), M: int(ptr.Val(in.DatapointsToAlarm)), Missing: ptr.Val(in.TreatMissingData), Few: ptr.Val(in.EvaluateLowSampleCountPercentile),
 		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
 	}
@@ -69,14 +67,23 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 	case !slices.Contains([]string{"", "evaluate", "ignore"}, row.Few):
 		return nil, invalid("EvaluateLowSampleCountPercentile is %q. It can be evaluate or ignore.", apierr.Clip(row.Few))
 	}
-	return nil, a.keep(c, row, in.Tags)
+	return nil, a.keep(c, row, in.RequestTags())
 }
 
-// keep puts an alarm that a user made. Tags count for a new one alone, as in CloudWatch.
-func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) error {
-	for _, arn := range slices.Concat(row.OnOK, row.OnAlarm, row.OnNoData) {
-		if err := a.Alarms.Check(c, &row, arn); err != nil {
+// keep stores a user's alarm, which from then on acts with that user's permissions. As in CloudWatch, only a new alarm
+// takes the request's tags.
+func (a *api) keep(c *action.Call, row model.Alarm, tags []wire.Tag) (err error) {
+	if slices.ContainsFunc(row.AllActions(), a.Alarms.NeedsPermission) {
+		if row.ActsFor, err = a.Delegate(c, principal, "", row.ARN()); err != nil {
+			return err
+		}
+	}
+	for _, target := range row.AllActions() {
+		if err := a.Alarms.Check(c, &row, target); err != nil {
 			return invalid("%s", err)
+		}
+		if err := a.Alarms.Allowed(c, c.Tx, &row, target); err != nil {
+			return err
 		}
 	}
 	old := alarm.Get(c, row.Owned, row.Name)
@@ -84,8 +91,7 @@ func (a *api) keep(c *action.Call, row model.Alarm, tags []*cloudwatch.Tag) erro
 		return invalid("%s is an alarm of the other kind. Delete it first, or take another name.", apierr.Clip(row.Name))
 	}
 	if old == nil {
-		var err error
-		if row.Tags, err = withTags(nil, tags); err != nil {
+		if row.Tags, err = tagRule.Add(nil, tags); err != nil {
 			return err
 		}
 	}
@@ -185,66 +191,6 @@ func queries(in []*cloudwatch.MetricDataQuery, most int) (out []model.MetricQuer
 			return nil, err
 		}
 		out = append(out, q)
-	}
-	return out, nil
-}
-
-// withTags returns tags with more.
-func withTags(have model.Tags, more []*cloudwatch.Tag) (model.Tags, error) {
-	out := have.Clone()
-	for _, t := range more {
-		if *t.Key == "" || len(*t.Key) > 128 || len(*t.Value) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return nil, invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
-		}
-		out[*t.Key] = *t.Value
-	}
-	if len(out) > maxTags {
-		return nil, invalid("There would be %d tags. The most that there may be is %d.", len(out), maxTags)
-	}
-	return out, nil
-}
-
-// tagged returns the alarm that an ARN names: nothing else of CloudWatch has tags here.
-func tagged(c *action.Call, arn string) (*model.Alarm, error) {
-	return alarmNamed(c, nameIn(c, arn))
-}
-
-// nameIn is the name of the caller's alarm that an ARN names. Other ARNs are names that no alarm has.
-func nameIn(c *action.Call, arn string) string {
-	return strings.TrimPrefix(arn, (&model.Alarm{Owned: owned(c)}).ARN())
-}
-
-func tagResource(c *action.Call, in *cloudwatch.TagResourceInput) (*cloudwatch.TagResourceOutput, error) {
-	row, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	next := *row
-	if next.Tags, err = withTags(row.Tags, in.Tags); err != nil {
-		return nil, err
-	}
-	return nil, store.Alarms.Put(c.Tx, &next)
-}
-
-func untagResource(c *action.Call, in *cloudwatch.UntagResourceInput) (*cloudwatch.UntagResourceOutput, error) {
-	row, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	next := *row
-	next.Tags = row.Tags.Clone()
-	maps.DeleteFunc(next.Tags, func(k, _ string) bool { return slices.Contains(in.TagKeys, k) })
-	return nil, store.Alarms.Put(c.Tx, &next)
-}
-
-func listTags(c *action.Call, in *cloudwatch.ListTagsForResourceInput) (*cloudwatch.ListTagsForResourceOutput, error) {
-	row, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	out := &cloudwatch.ListTagsForResourceOutput{Tags: []*cloudwatch.Tag{}}
-	for _, k := range slices.Sorted(maps.Keys(row.Tags)) {
-		out.Tags = append(out.Tags, &cloudwatch.Tag{Key: &k, Value: new(row.Tags[k])})
 	}
 	return out, nil
 }

@@ -2,8 +2,6 @@
 package cloudwatch
 
 import (
-	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
@@ -14,9 +12,11 @@ type api struct{ *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
+	a := &api{env}
+	a.addInstanceActions()
 	alarms := &alarm.Evaluator{Metrics: env.Metrics, Actions: env.Alarms}
 	return kit.Service{
-		API: cloudwatch.Service, Register: (&api{env}).register,
+		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, UnsetKeys: unsetKeys, Findings: a.findings,
 		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4}},
 	}
 }
@@ -25,18 +25,10 @@ func (a *api) register(r *kit.Registry) {
 	registerDashboards(r)
 	a.registerMetrics(r)
 	a.registerAlarms(r)
-	addInstanceActions(r, a.Alarms)
-	const tags = "tag"
-	wire.Handle(r, wire.Spec{Service: "cloudwatch", Name: "TagResource", Mutates: true, Resource: tags, Partial: "of alarms alone"}, tagResource)
-	wire.Handle(r, wire.Spec{Service: "cloudwatch", Name: "UntagResource", Mutates: true, Resource: tags, Partial: "of alarms alone"}, untagResource)
-	wire.Handle(r, wire.Spec{Service: "cloudwatch", Name: "ListTagsForResource", Resource: tags, Partial: "of alarms alone"}, listTags)
-	wire.Resources(r, "cloudwatch:TagResource", func(c *action.Call, in *cloudwatch.TagResourceInput) []wire.Resource {
-		return alarmsNamed(c, nameIn(c, *in.ResourceARN))
-	})
-	wire.Resources(r, "cloudwatch:UntagResource", func(c *action.Call, in *cloudwatch.UntagResourceInput) []wire.Resource {
-		return alarmsNamed(c, nameIn(c, *in.ResourceARN))
-	})
-	wire.Resources(r, "cloudwatch:ListTagsForResource", func(c *action.Call, in *cloudwatch.ListTagsForResourceInput) []wire.Resource {
-		return alarmsNamed(c, nameIn(c, *in.ResourceARN))
-	})
+	registerTags(r)
+	r.ResourcesOf(cloudwatch.Service.Name, resources)
+}
+
+func pager(most int64) kit.Pager {
+	return kit.Pager{Max: most, Invalid: "InvalidParameterValue", BadToken: "InvalidNextToken"}
 }

@@ -10,9 +10,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // The limits on dashboards.
@@ -28,26 +31,10 @@ func registerDashboards(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Service: service, Name: "GetDashboard", Resource: dashboard}, getDashboard)
 	wire.Handle(r, wire.Spec{Service: service, Name: "ListDashboards", Resource: dashboard}, listDashboards)
 	wire.Handle(r, wire.Spec{Service: service, Name: "DeleteDashboards", Mutates: true, Resource: dashboard}, deleteDashboards)
-	wire.Resources(r, "cloudwatch:PutDashboard", func(c *action.Call, in *cloudwatch.PutDashboardInput) []wire.Resource {
-		return named(c, *in.DashboardName)
-	})
-	wire.Resources(r, "cloudwatch:GetDashboard", func(c *action.Call, in *cloudwatch.GetDashboardInput) []wire.Resource {
-		return named(c, *in.DashboardName)
-	})
-	wire.Resources(r, "cloudwatch:DeleteDashboards", func(c *action.Call, in *cloudwatch.DeleteDashboardsInput) []wire.Resource {
-		return named(c, in.DashboardNames...)
-	})
 }
 
-func named(c *action.Call, names ...string) (out []wire.Resource) {
-	for _, name := range names {
-		out = append(out, wire.Resource{ARN: arn(c.Account, name)})
-	}
-	return out
-}
-
-func arn(account, name string) string {
-	return "arn:aws:cloudwatch::" + account + ":dashboard/" + name
+func dashboardARN(c *action.Call, name string) string {
+	return arn.Of("cloudwatch", "", c.Account, "dashboard/"+name)
 }
 
 var nameForm = regexp.MustCompile(`^[a-zA-Z0-9_-]{1,255}$`)
@@ -88,24 +75,21 @@ func getDashboard(c *action.Call, in *cloudwatch.GetDashboardInput) (*cloudwatch
 	if err != nil {
 		return nil, err
 	}
-	return &cloudwatch.GetDashboardOutput{DashboardName: &row.Name, DashboardBody: &row.Body, DashboardArn: new(arn(row.Account, row.Name))}, nil
+	return &cloudwatch.GetDashboardOutput{DashboardName: &row.Name, DashboardBody: &row.Body, DashboardArn: new(dashboardARN(c, row.Name))}, nil
 }
 
 func listDashboards(c *action.Call, in *cloudwatch.ListDashboardsInput) (*cloudwatch.ListDashboardsOutput, error) {
-	prefix := ""
-	if in.DashboardNamePrefix != nil {
-		prefix = *in.DashboardNamePrefix
-	}
-	page, err := wire.PageLimits{Min: 1, Max: pageSize}.Page(store.Key("ListDashboards", c.Account), 0, new(int64(pageSize)), in.NextToken)
+	found, next, err := kit.Page(c, pager(pageSize), nil, in.NextToken, kit.Listing[*model.Dashboard]{
+		Name: "ListDashboards", Rows: store.Dashboards.By(c, "account", c.Account), Key: func(r *model.Dashboard) string { return r.Name },
+		Match: func(r *model.Dashboard) bool { return strings.HasPrefix(r.Name, ptr.Val(in.DashboardNamePrefix)) },
+	})
 	if err != nil {
 		return nil, err
 	}
-	found, next := wire.Take(page, store.Dashboards.By(c, "account", c.Account), func(r *model.Dashboard) string { return r.Name },
-		func(r *model.Dashboard) bool { return strings.HasPrefix(r.Name, prefix) })
 	out := &cloudwatch.ListDashboardsOutput{DashboardEntries: []*cloudwatch.DashboardEntry{}, NextToken: next}
 	for _, r := range found {
 		out.DashboardEntries = append(out.DashboardEntries, &cloudwatch.DashboardEntry{
-			DashboardName: &r.Name, DashboardArn: new(arn(r.Account, r.Name)), LastModified: &r.Written, Size: new(int64(len(r.Body))),
+			DashboardName: &r.Name, DashboardArn: new(dashboardARN(c, r.Name)), LastModified: &r.Written, Size: new(int64(len(r.Body))),
 		})
 	}
 	return out, nil

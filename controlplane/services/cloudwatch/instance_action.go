@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
@@ -15,7 +14,7 @@ import (
 
 // addInstanceActions has alarms stop, terminate, reboot and recover the instance that their metric is of: arn:aws:automate:REGION:ec2:stop,
 // and the older arn:aws:swf:REGION:ACCOUNT:action/actions/AWS_EC2.InstanceId.Stop/1.0.
-func addInstanceActions(r *wire.Registry[*action.Call], to *alarm.Actions) {
+func (s *api) addInstanceActions() {
 	do := alarm.Action{
 		Check: func(_ store.Reader, a *model.Alarm, arn string) error {
 			if verb(arn) == "" {
@@ -26,33 +25,39 @@ func addInstanceActions(r *wire.Registry[*action.Call], to *alarm.Actions) {
 			}
 			return nil
 		},
-		Do: func(ctx context.Context, tx *store.Tx, h alarm.Happened) error {
-			ids := []string{instanceOf(h.Alarm)}
-			var in wire.Input
-			name := "RebootInstances"
-			switch verb(h.ARN) {
-			case "stop":
-				name, in = "StopInstances", &gen.StopInstancesRequest{InstanceIds: ids}
-			case "terminate":
-				name, in = "TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: ids}
-			default:
-				// What a failed host needs happens by itself: to recover a guest that no longer answers is to start it again.
-				in = &gen.RebootInstancesRequest{InstanceIds: ids}
-			}
-			a, err := r.Find(wire.EC2, name)
+		Allowed: func(ctx context.Context, tx *store.Tx, a *model.Alarm, arn string) error {
+			c, err := s.ActFor(ctx, tx, a.Owned, a.ActsFor, a.ARN())
 			if err != nil {
 				return err
 			}
-			of := h.Alarm.Owned
-			_, err = a.Call(&action.Call{
-				Tx: tx, Context: ctx, Account: of.Account, Region: of.Region, Actor: h.Alarm.ARN(),
-				Identity: action.Identity{Account: of.Account, Region: of.Region, Service: "ec2", User: "root", Secure: true},
-			}, in)
+			name, in := instanceRequest(a, arn)
+			return s.Check(c, name, in)
+		},
+		Do: func(ctx context.Context, tx *store.Tx, h alarm.Happened) error {
+			c, err := s.ActFor(ctx, tx, h.Alarm.Owned, h.Alarm.ActsFor, h.Alarm.ARN())
+			if err != nil {
+				return err
+			}
+			name, in := instanceRequest(h.Alarm, h.ARN)
+			_, err = s.Run(c, name, in)
 			return err
 		},
 	}
-	to.Add("automate", do)
-	to.Add("swf", do)
+	s.Alarms.Add("automate", do)
+	s.Alarms.Add("swf", do)
+}
+
+// instanceRequest returns the request of EC2 that carries out an alarm's action.
+func instanceRequest(a *model.Alarm, arn string) (name string, in wire.Input) {
+	ids := []string{instanceOf(a)}
+	switch verb(arn) {
+	case "stop":
+		return "ec2:StopInstances", &gen.StopInstancesRequest{InstanceIds: ids}
+	case "terminate":
+		return "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: ids}
+	}
+	// Guests of a failed host are recovered anyway, so "recover" only has to reboot a guest that no longer answers.
+	return "ec2:RebootInstances", &gen.RebootInstancesRequest{InstanceIds: ids}
 }
 
 // verb is what an ARN has alarms do with an instance; empty if it is none of what they can.

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -34,9 +34,6 @@ func (a *api) registerMetrics(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Service: service, Name: "GetMetricStatistics", Resource: resource}, a.getMetricStatistics)
 	wire.Handle(r, wire.Spec{Service: service, Name: "GetMetricData", Resource: resource, Partial: "no SEARCH, Metrics Insights or anomaly bands"}, a.getMetricData)
 	wire.Handle(r, wire.Spec{Service: service, Name: "ListMetrics", Resource: resource}, a.listMetrics)
-	wire.Resources(r, "cloudwatch:PutMetricData", func(_ *action.Call, in *cloudwatch.PutMetricDataInput) []wire.Resource {
-		return []wire.Resource{{ARN: "*", Keys: map[string][]string{"cloudwatch:namespace": {*in.Namespace}}}}
-	})
 }
 
 // firstPeriod rounds a start time down as CloudWatch does: to the finest step that is kept for its age.
@@ -78,7 +75,7 @@ func (a *api) getMetricStatistics(c *action.Call, in *cloudwatch.GetMetricStatis
 		}
 	}
 	from := firstPeriod(*in.StartTime, period)
-	series, err := a.Metrics.Read(c, owned(c), metricOf(*in.Namespace, *in.MetricName, in.Dimensions), from, *in.EndTime)
+	series, err := a.Metrics.Read(c, c.Owner(), metricOf(*in.Namespace, *in.MetricName, in.Dimensions), from, *in.EndTime)
 	if err != nil {
 		return nil, refusal(err)
 	}
@@ -128,7 +125,7 @@ func (a *api) getMetricData(c *action.Call, in *cloudwatch.GetMetricDataInput) (
 	case a.Metrics == nil:
 		return nil, errNoMetrics
 	}
-	r := metric.Request{Owner: owned(c), Queries: asked, To: *in.EndTime}
+	r := metric.Request{Owner: c.Owner(), Queries: asked, To: *in.EndTime}
 	r.From = firstPeriod(*in.StartTime, r.Period())
 	lines, err := r.Answer(c, a.Metrics)
 	if err != nil {
@@ -187,10 +184,6 @@ func pageOfTimes(in *cloudwatch.GetMetricDataInput, asked []model.MetricQuery, l
 }
 
 func (a *api) listMetrics(c *action.Call, in *cloudwatch.ListMetricsInput) (*cloudwatch.ListMetricsOutput, error) {
-	page, err := wire.PageLimits{Min: 1, Max: metricsAPage}.Page(store.Key("ListMetrics", c.Account, c.Region), 0, new(int64(metricsAPage)), in.NextToken)
-	if err != nil {
-		return nil, err
-	}
 	if a.Metrics == nil {
 		return nil, errNoMetrics
 	}
@@ -198,7 +191,7 @@ func (a *api) listMetrics(c *action.Call, in *cloudwatch.ListMetricsInput) (*clo
 	if in.RecentlyActive != nil {
 		since = 3 * time.Hour
 	}
-	all, err := a.Metrics.List(c, owned(c), ptr.Val(in.Namespace), ptr.Val(in.MetricName), time.Now().Add(-since))
+	all, err := a.Metrics.List(c, c.Owner(), ptr.Val(in.Namespace), ptr.Val(in.MetricName), time.Now().Add(-since))
 	if err != nil {
 		return nil, err
 	}
@@ -206,11 +199,17 @@ func (a *api) listMetrics(c *action.Call, in *cloudwatch.ListMetricsInput) (*clo
 	for _, m := range all {
 		named[fmt.Sprintf("%q", m)] = m
 	}
-	names, next := wire.Take(page, slices.Values(slices.Sorted(maps.Keys(named))), func(name string) string { return name }, func(name string) bool {
-		return !slices.ContainsFunc(in.Dimensions, func(f *cloudwatch.DimensionFilter) bool {
-			return !slices.ContainsFunc(named[name].Dimensions, func(d model.Dimension) bool { return d.Name == *f.Name && (f.Value == nil || d.Value == *f.Value) })
-		})
+	names, next, err := kit.Page(c, pager(metricsAPage), nil, in.NextToken, kit.Listing[string]{
+		Name: "ListMetrics", Rows: slices.Values(slices.Sorted(maps.Keys(named))), Key: func(name string) string { return name },
+		Match: func(name string) bool {
+			return !slices.ContainsFunc(in.Dimensions, func(f *cloudwatch.DimensionFilter) bool {
+				return !slices.ContainsFunc(named[name].Dimensions, func(d model.Dimension) bool { return d.Name == *f.Name && (f.Value == nil || d.Value == *f.Value) })
+			})
+		},
 	})
+	if err != nil {
+		return nil, err
+	}
 	out := &cloudwatch.ListMetricsOutput{Metrics: []*cloudwatch.Metric{}, NextToken: next}
 	for _, name := range names {
 		m := named[name]

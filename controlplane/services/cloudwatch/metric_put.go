@@ -45,7 +45,7 @@ func (a *api) putMetricData(c *action.Call, in *cloudwatch.PutMetricDataInput) (
 	}
 	var series []metric.Series
 	for i, d := range in.MetricData {
-		s := metric.Series{Owner: owned(c), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(ptr.Val(d.Unit), "None")}
+		s := metric.Series{Owner: c.Owner(), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(ptr.Val(d.Unit), "None")}
 		err := checkMetric(s.Metric)
 		if err == nil {
 			s.Samples, err = samplesOf(d, fmt.Sprint("MetricData.member.", i+1), time.Now())

@@ -3,6 +3,7 @@
 package dlm
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -25,20 +26,22 @@ import (
 func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
-		API: dlm.Service, Register: register,
+		API: dlm.Service, Register: api{env}.register, Tags: tagsOf, Findings: policies.findings,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute}},
 	}
 }
 
-func register(r *kit.Registry) {
+type api struct{ *kit.Env }
+
+func (a api) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial string) wire.Spec {
 		return wire.Spec{Service: "dlm", Name: name, Mutates: mutates, Resource: "policy", Partial: partial}
 	}
 	const without = "no copies to other regions, archiving, fast restores, scripts, nor policies on events"
-	wire.Handle(r, spec("CreateLifecyclePolicy", true, without), createPolicy)
+	wire.Handle(r, spec("CreateLifecyclePolicy", true, without), a.createPolicy)
 	wire.Handle(r, spec("GetLifecyclePolicy", false, ""), getPolicy)
 	wire.Handle(r, spec("GetLifecyclePolicies", false, ""), getPolicies)
-	wire.Handle(r, spec("UpdateLifecyclePolicy", true, without), updatePolicy)
+	wire.Handle(r, spec("UpdateLifecyclePolicy", true, without), a.updatePolicy)
 	wire.Handle(r, spec("DeleteLifecyclePolicy", true, ""), deletePolicy)
 	wire.Handle(r, spec("TagResource", true, ""), tagResource)
 	wire.Handle(r, spec("UntagResource", true, ""), untagResource)
@@ -48,50 +51,15 @@ func register(r *kit.Registry) {
 
 const (
 	maxPolicies = 100 // of an account in a region
-	maxTags     = 50
 	idPrefix    = "policy"
 )
 
-// resources says which policy a request is about.
-func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	named, tags := "*", map[string]string(nil)
-	switch in := in.(type) {
-	case *dlm.GetLifecyclePoliciesRequest:
-		return nil
-	case *dlm.CreateLifecyclePolicyRequest:
-		tags = in.Tags
-	case *dlm.GetLifecyclePolicyRequest:
-		named = *in.PolicyId
-	case *dlm.UpdateLifecyclePolicyRequest:
-		named = *in.PolicyId
-	case *dlm.DeleteLifecyclePolicyRequest:
-		named = *in.PolicyId
-	case *dlm.TagResourceRequest:
-		named, tags = idOf(c, *in.ResourceArn), in.Tags
-	case *dlm.UntagResourceRequest:
-		named = idOf(c, *in.ResourceArn)
-	case *dlm.ListTagsForResourceRequest:
-		named = idOf(c, *in.ResourceArn)
-	}
-	res := wire.Resource{ARN: arn(c, named), Keys: map[string][]string{}}
-	for k, v := range tags {
-		res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], k)
-		res.Keys["aws:RequestTag/"+k] = []string{v}
-	}
-	if p := store.LifecyclePolicies.Get(c, named); p != nil && p.OwnedBy(c.Account, c.Region) {
-		for k, v := range p.Tags {
-			res.Keys["aws:ResourceTag/"+k] = []string{v}
-		}
-	}
-	return []wire.Resource{res}
-}
-
-func arn(c *action.Call, id string) string {
-	return c.ARN("dlm", "policy/"+id)
-}
+func policyARN(owner model.Owned, id string) string { return owner.ARNOf("dlm", "policy/"+id) }
 
 // idOf returns the id of a policy by its ARN, or something that none has.
-func idOf(c *action.Call, name string) string { return strings.TrimPrefix(name, arn(c, "")) }
+func idOf(c *action.Call, name string) string {
+	return strings.TrimPrefix(name, policyARN(c.Owner(), ""))
+}
 
 func invalid(format string, args ...any) error {
 	return apierr.New("InvalidRequestException", format, args...)
@@ -122,39 +90,19 @@ func set(c *action.Call, p *model.LifecyclePolicy, d *dlm.PolicyDetails) (err er
 	return err
 }
 
-// checkRole refuses a role that is not there: clients that have just made it try again.
-func checkRole(c *action.Call, role string) error {
-	if roleOf(c, role) == nil || !strings.HasPrefix(role, "arn:aws:iam::"+c.Account+":role/") {
-		return invalid("The execution role '%.200s' is not valid: there is no such role in the account.", role)
-	}
-	return nil
-}
-
-// roleOf returns the role that an ARN names, or nil.
-func roleOf(r store.Reader, arn string) *model.Identity {
-	f := strings.SplitN(arn, ":", 6)
-	if len(f) != 6 {
-		return nil
-	}
-	return store.Identities.First(r, "name", store.IAMName(f[4], model.IAMRole, f[5][strings.LastIndex(f[5], "/")+1:]))
-}
-
-func createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) (*dlm.CreateLifecyclePolicyResponse, error) {
-	if len(in.Tags) > maxTags {
-		return nil, invalid("The request has %d tags. A policy can have %d.", len(in.Tags), maxTags)
-	}
-	if err := checkRole(c, *in.ExecutionRoleArn); err != nil {
-		return nil, err
-	}
+func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) (_ *dlm.CreateLifecyclePolicyResponse, err error) {
 	if n := store.LifecyclePolicies.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxPolicies {
 		return nil, apierr.WithStatus(http.StatusTooManyRequests, "LimitExceededException", "The account has %d lifecycle policies in this region, which is the most that it may have.", n)
 	}
 	p := &model.LifecyclePolicy{
 		ID: ids.New(idPrefix), Owned: c.Owner(), Description: *in.Description, Role: *in.ExecutionRoleArn,
-		Enabled: *in.State == dlm.SettablePolicyStateValuesENABLED, Default: ptr.Val(in.DefaultPolicy), Created: c.Now(), Modified: c.Now(), Tags: model.Tags{},
+		Enabled: *in.State == dlm.SettablePolicyStateValuesENABLED, Default: ptr.Val(in.DefaultPolicy), Created: c.Now(), Modified: c.Now(),
 	}
-	for k, v := range in.Tags {
-		p.Tags[k] = v
+	if p.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
+		return nil, err
+	}
+	if err := a.delegate(c, p); err != nil {
+		return nil, err
 	}
 	d := in.PolicyDetails
 	if p.Default != "" {
@@ -183,21 +131,8 @@ func createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) (*dlm.Cr
 
 // simplified takes what requests say of default policies beside their details.
 func simplified(d *dlm.PolicyDetails, create, retain *int64, copyTags, extend *bool, without *dlm.Exclusions) {
-	if create != nil {
-		d.CreateInterval = create
-	}
-	if retain != nil {
-		d.RetainInterval = retain
-	}
-	if copyTags != nil {
-		d.CopyTags = copyTags
-	}
-	if extend != nil {
-		d.ExtendDeletion = extend
-	}
-	if without != nil {
-		d.Exclusions = without
-	}
+	d.CreateInterval, d.RetainInterval = cmp.Or(create, d.CreateInterval), cmp.Or(retain, d.RetainInterval)
+	d.CopyTags, d.ExtendDeletion, d.Exclusions = cmp.Or(copyTags, d.CopyTags), cmp.Or(extend, d.ExtendDeletion), cmp.Or(without, d.Exclusions)
 }
 
 func state(p *model.LifecyclePolicy) string {
@@ -217,20 +152,13 @@ func getPolicy(c *action.Call, in *dlm.GetLifecyclePolicyRequest) (*dlm.GetLifec
 		return nil, err
 	}
 	out := &dlm.LifecyclePolicy{
-		PolicyId: &p.ID, Description: &p.Description, State: new(state(p)), StatusMessage: new(orText(p.Message, state(p))), ExecutionRoleArn: &p.Role, DateCreated: &p.Created, DateModified: &p.Modified,
-		PolicyDetails: d, Tags: p.Tags, PolicyArn: new(arn(c, p.ID)),
+		PolicyId: &p.ID, Description: &p.Description, State: new(state(p)), StatusMessage: new(cmp.Or(p.Message, state(p))), ExecutionRoleArn: &p.Role, DateCreated: &p.Created, DateModified: &p.Modified,
+		PolicyDetails: d, Tags: p.Tags, PolicyArn: new(policyARN(p.Owned, p.ID)),
 	}
 	if p.Default != "" {
 		out.DefaultPolicy = new(true)
 	}
 	return &dlm.GetLifecyclePolicyResponse{Policy: out}, nil
-}
-
-func orText(s, otherwise string) string {
-	if s == "" {
-		return otherwise
-	}
-	return s
 }
 
 func getPolicies(c *action.Call, in *dlm.GetLifecyclePoliciesRequest) (*dlm.GetLifecyclePoliciesResponse, error) {
@@ -275,24 +203,17 @@ func wanted(p *model.LifecyclePolicy, d *dlm.PolicyDetails, in *dlm.GetLifecycle
 	return true
 }
 
-func updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) (*dlm.UpdateLifecyclePolicyResponse, error) {
+func (a api) updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) (*dlm.UpdateLifecyclePolicyResponse, error) {
 	p, err := find(c, *in.PolicyId)
 	if err != nil {
 		return nil, err
 	}
 	next := *p
-	if in.ExecutionRoleArn != nil {
-		if err := checkRole(c, *in.ExecutionRoleArn); err != nil {
-			return nil, err
-		}
-		next.Role = *in.ExecutionRoleArn
-	}
+	ptr.Assign(&next.Role, in.ExecutionRoleArn)
 	if in.State != nil {
 		next.Enabled, next.Message = *in.State == dlm.SettablePolicyStateValuesENABLED, ""
 	}
-	if in.Description != nil {
-		next.Description = *in.Description
-	}
+	ptr.Assign(&next.Description, in.Description)
 	d, err := Details(p)
 	if err != nil {
 		return nil, err
@@ -315,6 +236,12 @@ func updatePolicy(c *action.Call, in *dlm.UpdateLifecyclePolicyRequest) (*dlm.Up
 	if string(next.Details) == string(p.Details) && p.Enabled {
 		next.Runs = p.Runs // it goes on
 	}
+	// Changing what a policy does uses its role as much as naming the role does.
+	if in.ExecutionRoleArn != nil || string(next.Details) != string(p.Details) || next.Enabled && !p.Enabled {
+		if err := a.delegate(c, &next); err != nil {
+			return nil, err
+		}
+	}
 	next.Modified = c.Now()
 	return &dlm.UpdateLifecyclePolicyResponse{}, store.LifecyclePolicies.Put(c.Tx, &next)
 }
@@ -326,41 +253,4 @@ func deletePolicy(c *action.Call, in *dlm.DeleteLifecyclePolicyRequest) (*dlm.De
 		return nil, err
 	}
 	return &dlm.DeleteLifecyclePolicyResponse{}, store.LifecyclePolicies.Delete(c.Tx, p.ID)
-}
-
-func tagResource(c *action.Call, in *dlm.TagResourceRequest) (*dlm.TagResourceResponse, error) {
-	p, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	next := *p
-	next.Tags = p.Tags.Clone()
-	for k, v := range in.Tags {
-		next.Tags[k] = v
-	}
-	if len(next.Tags) > maxTags {
-		return nil, invalid("The policy would have %d tags. It can have %d.", len(next.Tags), maxTags)
-	}
-	return &dlm.TagResourceResponse{}, store.LifecyclePolicies.Put(c.Tx, &next)
-}
-
-func untagResource(c *action.Call, in *dlm.UntagResourceRequest) (*dlm.UntagResourceResponse, error) {
-	p, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	next := *p
-	next.Tags = p.Tags.Clone()
-	for _, k := range in.TagKeys {
-		delete(next.Tags, k)
-	}
-	return &dlm.UntagResourceResponse{}, store.LifecyclePolicies.Put(c.Tx, &next)
-}
-
-func listTags(c *action.Call, in *dlm.ListTagsForResourceRequest) (*dlm.ListTagsForResourceResponse, error) {
-	p, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	return &dlm.ListTagsForResourceResponse{Tags: p.Tags}, nil
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
@@ -16,7 +15,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -217,29 +215,11 @@ type run struct {
 
 // call calls an action of EC2's, as the policy's role.
 func call[Out any](r *Runner, x *run, of model.Owned, name string, in wire.Input) (*Out, error) {
-	a, err := r.Registry.Find(wire.EC2, name)
+	c, err := r.actFor(x.ctx, x.tx, x.policy, of)
 	if err != nil {
 		return nil, err
 	}
-	c := &action.Call{Tx: x.tx, Context: x.ctx, Account: of.Account, Region: of.Region, Actor: cmp.Or(x.policy.Role, "operator"), Identity: action.Identity{Account: of.Account, Region: of.Region, Service: "ec2", User: "root", Secure: true}}
-	if x.policy.Account != "" {
-		role := roleOf(x.tx, x.policy.Role)
-		if role == nil {
-			return nil, apierr.New("InvalidRequestException", "The execution role %s is gone.", x.policy.Role)
-		}
-		c.Identity.User, c.Identity.Session = "", &action.Session{Role: role.ID, RoleName: role.Name, Name: "dlm-" + x.policy.ID, Issued: x.tx.Now(), Ends: x.tx.Now().Add(time.Hour)}
-	}
-	if r.Access != nil {
-		err := r.Access.Authorize(c, wire.Access{Action: "ec2:" + name, Resources: func() []wire.Resource { return r.Registry.Resources(a, c, in) }})
-		if err != nil {
-			return nil, err
-		}
-	}
-	out, err := a.Call(c, in)
-	if err != nil {
-		return nil, err
-	}
-	return any(out).(*Out), nil
+	return kit.Do[Out](r.Env, c, "ec2:"+name, in)
 }
 
 // make makes what a schedule says of one target.
@@ -247,7 +227,7 @@ func (r *Runner) make(x *run, of *target) error {
 	tags := x.s.tagsFor(of.id, x.tx.Now())
 	if ptr.Val(x.s.CopyTags) && (len(x.d.ResourceTypes) == 0 || x.d.ResourceTypes[0] == "VOLUME" || *x.d.PolicyType == ofImages) {
 		for k, v := range of.tags {
-			if _, ok := tags[k]; !ok && !reserved(k) {
+			if _, ok := tags[k]; !ok && !kit.ReservedTag(k) {
 				tags[k] = v
 			}
 		}
@@ -255,7 +235,7 @@ func (r *Runner) make(x *run, of *target) error {
 	words := "Created for policy: " + x.policy.ID + " schedule: " + *x.s.Name
 	switch {
 	case *x.d.PolicyType == ofImages:
-		noReboot := x.d.Parameters == nil || orTrue(x.d.Parameters.NoReboot)
+		noReboot := x.d.Parameters == nil || ptr.Or(x.d.Parameters.NoReboot, true)
 		name := x.policy.ID + "_" + of.id + "_" + x.tx.Now().UTC().Format("20060102T150405Z")
 		out, err := call[gen.CreateImageResult](r, x, of.Owned, "CreateImage", &gen.CreateImageRequest{InstanceId: &of.id, Name: &name, Description: &words, NoReboot: &noReboot, TagSpecifications: append(specs("image", tags), specs("snapshot", tags)...)})
 		if err != nil {
@@ -271,8 +251,6 @@ func (r *Runner) make(x *run, of *target) error {
 	}
 	return r.finish(x, of.Owned, *out.SnapshotId)
 }
-
-func orTrue(p *bool) bool { return p == nil || *p }
 
 // makeOfInstance makes snapshots of an instance's volumes at one moment.
 func (r *Runner) makeOfInstance(x *run, of *target, words string, tags model.Tags) error {
@@ -299,9 +277,6 @@ func (r *Runner) makeOfInstance(x *run, of *target, words string, tags model.Tag
 	}
 	return nil
 }
-
-// reserved reports whether users cannot set a tag.
-func reserved(key string) bool { return len(key) >= 4 && key[:4] == "aws:" }
 
 func specs(resourceType string, tags model.Tags) []*gen.TagSpecification {
 	if len(tags) == 0 {

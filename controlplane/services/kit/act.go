@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -99,7 +100,7 @@ func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d mod
 	default:
 		who.User, who.Session, session.Role, session.RoleName = "", session, principal.ID, principal.Name
 		if d.Passed {
-			session.Name, _, _ = strings.Cut(d.Service, ".")
+			session.Name = cmp.Or(d.Session, strings.TrimSuffix(d.Service, ".amazonaws.com"))
 			if err := e.checkTrust(tx, principal, d.Service, source); err != nil {
 				return nil, err
 			}
@@ -127,15 +128,20 @@ func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Actio
 	return a, e.Access.Authorize(c, wire.Access{Action: of.Action(name), Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) }})
 }
 
-// Do authorizes and runs another service's action, such as "ec2:RunInstances", in the call's transaction. It is the
-// only way for one service to call another. c is the client's call, or one from ActFor.
-func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, error) {
+// Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. It is the only way for one
+// service to call another. c is the client's call, or one from ActFor.
+func (e *Env) Run(c *action.Call, name string, in wire.Input) (wire.Output, error) {
 	a, err := e.authorize(c, name, in)
 	if err != nil {
 		return nil, err
 	}
-	inner := *c // the inner action must not change what the outer one has made
-	out, err := a.Call(&inner, in)
+	inner := *c // the inner action must not overwrite the outer one's Made
+	return a.Call(&inner, in)
+}
+
+// Do is Run for a caller that needs the typed answer.
+func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, error) {
+	out, err := e.Run(c, name, in)
 	if err != nil {
 		return nil, err
 	}

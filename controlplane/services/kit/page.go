@@ -29,6 +29,8 @@ type Listing[R any] struct {
 	Name string
 	// Rows must be in ascending order of Key.
 	Rows iter.Seq[R]
+	// From replaces Rows in a long listing. It may skip the rows before a key, which is empty for the first page.
+	From func(key string) iter.Seq[R]
 	Key  func(R) string
 	// Match selects rows. Nil selects all.
 	Match func(R) bool
@@ -46,6 +48,9 @@ func Page[R any](c *action.Call, p Pager, size *int64, token *string, l Listing[
 	page, err := wire.PageLimits{Min: 1, Max: p.Max}.Page(store.Key(l.Name, c.Account, c.Region), 0, &n, token)
 	if err != nil {
 		return nil, nil, apierr.New(cmp.Or(p.BadToken, p.Invalid), "The pagination token is not valid. Pass the token of the previous response, unchanged.")
+	}
+	if l.From != nil {
+		l.Rows = l.From(page.After())
 	}
 	rows, next = wire.Take(page, l.Rows, l.Key, func(row R) bool { return l.Match == nil || l.Match(row) })
 	return rows, next, nil

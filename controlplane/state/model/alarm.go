@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // The states of an alarm.
 const (
@@ -64,6 +67,9 @@ type MetricQuery struct {
 	Period     int  // seconds
 	Hidden     bool // ReturnData is false
 }
+
+// AllActions returns the ARNs of the actions for all states.
+func (a *Alarm) AllActions() []string { return slices.Concat(a.OnOK, a.OnAlarm, a.OnNoData) }
 
 // ARN is the alarm's.
 func (a *Alarm) ARN() string {

@@ -9,7 +9,7 @@ type Delegation struct {
 	// account's root.
 	Principal string
 	// Passed is true if Principal is a role that the user passed to the service. The role must keep trusting the service.
-	// Otherwise Principal is the user's own identity, and the remaining fields describe the user's request.
+	// Otherwise Principal is the user's own identity, and the fields after Session describe the user's request.
 	Passed bool
 
 	Session   string            // the name of a role's session

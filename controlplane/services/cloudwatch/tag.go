@@ -1,0 +1,69 @@
+package cloudwatch
+
+import (
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
+)
+
+var tagRule = kit.TagRule{Invalid: "ValidationError"}
+
+func registerTags(r *kit.Registry) {
+	spec := func(name string, mutates bool) wire.Spec {
+		return wire.Spec{Service: "cloudwatch", Name: name, Mutates: mutates, Resource: "tag", Partial: "only alarms"}
+	}
+	wire.Handle(r, spec("TagResource", true), tagResource)
+	wire.Handle(r, spec("UntagResource", true), untagResource)
+	wire.Handle(r, spec("ListTagsForResource", false), listTags)
+}
+
+// tagsOf returns the tags of an alarm. No other resource of CloudWatch has tags here.
+func tagsOf(c *action.Call, resource arn.ARN) model.Tags {
+	if a := alarm.Get(c, c.Owner(), nameIn(c, resource.String())); a != nil && a.ARN() == resource.String() {
+		return a.Tags
+	}
+	return nil
+}
+
+func alarmARN(c *action.Call, name string) string { return c.ARN("cloudwatch", "alarm:"+name) }
+
+// nameIn returns the name in the ARN of one of the caller's alarms. It returns other text unchanged.
+func nameIn(c *action.Call, text string) string { return strings.TrimPrefix(text, alarmARN(c, "")) }
+
+func tagResource(c *action.Call, in *cloudwatch.TagResourceInput) (*cloudwatch.TagResourceOutput, error) {
+	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
+	if err != nil {
+		return nil, err
+	}
+	next := *row
+	if next.Tags, err = tagRule.Add(row.Tags, in.RequestTags()); err != nil {
+		return nil, err
+	}
+	return nil, store.Alarms.Put(c.Tx, &next)
+}
+
+func untagResource(c *action.Call, in *cloudwatch.UntagResourceInput) (*cloudwatch.UntagResourceOutput, error) {
+	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
+	if err != nil {
+		return nil, err
+	}
+	next := *row
+	next.Tags = tagRule.Remove(row.Tags, in.TagKeys)
+	return nil, store.Alarms.Put(c.Tx, &next)
+}
+
+func listTags(c *action.Call, in *cloudwatch.ListTagsForResourceInput) (*cloudwatch.ListTagsForResourceOutput, error) {
+	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
+	if err != nil {
+		return nil, err
+	}
+	tags := kit.TagList(row.Tags, func(k, v *string) *cloudwatch.Tag { return &cloudwatch.Tag{Key: k, Value: v} })
+	return &cloudwatch.ListTagsForResourceOutput{Tags: tags}, nil
+}

@@ -1,0 +1,87 @@
+package dlm
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// principal is the service that an execution role must trust.
+const principal = "dlm.amazonaws.com"
+
+// resources returns the policy that a request is about, and the role that it passes.
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	id, role := "*", ""
+	switch in := in.(type) {
+	case *dlm.GetLifecyclePoliciesRequest:
+		return nil
+	case *dlm.CreateLifecyclePolicyRequest:
+		role = *in.ExecutionRoleArn
+	case *dlm.GetLifecyclePolicyRequest:
+		id = *in.PolicyId
+	case *dlm.UpdateLifecyclePolicyRequest:
+		id, role = *in.PolicyId, ptr.Val(in.ExecutionRoleArn)
+	case *dlm.DeleteLifecyclePolicyRequest:
+		id = *in.PolicyId
+	case *dlm.TagResourceRequest:
+		id = idOf(c, *in.ResourceArn)
+	case *dlm.UntagResourceRequest:
+		id = idOf(c, *in.ResourceArn)
+	case *dlm.ListTagsForResourceRequest:
+		id = idOf(c, *in.ResourceArn)
+	}
+	out := []wire.Resource{{ARN: policyARN(c.Owner(), id)}}
+	if role != "" {
+		out = append(out, kit.PassRole(role, principal, out[0].ARN))
+	}
+	return out
+}
+
+// delegate checks that the caller may pass a policy's role, and records the role in the policy.
+func (a api) delegate(c *action.Call, p *model.LifecyclePolicy) (err error) {
+	if kit.Role(c, c.Account, p.Role) == nil { // clients that have just created the role retry on this error
+		return invalid("The execution role '%.200s' is not valid: there is no such role in the account.", p.Role)
+	}
+	p.ActsFor, err = a.Delegate(c, principal, p.Role, policyARN(p.Owned, p.ID))
+	p.ActsFor.Session = "dlm-" + p.ID
+	return err
+}
+
+// actFor returns the call in which a policy acts on the resources of an owner.
+func (r *Runner) actFor(ctx context.Context, tx *store.Tx, p *model.LifecyclePolicy, owner model.Owned) (*action.Call, error) {
+	d := p.ActsFor
+	if d.Service == "" && p.Account != "" { // from before schema 8: it keeps its role, whatever that trusts
+		role := kit.Role(tx, p.Account, p.Role)
+		if role == nil {
+			return nil, invalid("The execution role %s no longer exists.", p.Role)
+		}
+		d = model.Delegation{Service: principal, Principal: role.ID, Session: "dlm-" + p.ID, Secure: true}
+	}
+	return r.ActFor(ctx, tx, owner, d, policyARN(owner, p.ID))
+}
+
+// findings lists the policies that cannot use their role, and those from an earlier release whose role would now be refused.
+func (r *Runner) findings(ctx context.Context, tx *store.Tx) (out []kit.Finding) {
+	for p := range store.LifecyclePolicies.List(tx) {
+		if p.Account == "" || !p.Enabled {
+			continue
+		}
+		source := policyARN(p.Owned, p.ID)
+		if _, err := r.actFor(ctx, tx, p, p.Owned); err != nil {
+			out = append(out, kit.Finding{Resource: source, Problem: apierr.From(err).Message})
+		} else if p.ActsFor.Service == "" {
+			if trusts, _ := r.Access.Trusts(tx, kit.Role(tx, p.Account, p.Role), principal, source); !trusts {
+				out = append(out, kit.Finding{Resource: source, Problem: "It uses the role " + p.Role + ", which does not trust " + principal +
+					". A new policy could not. Change the role's trust policy, or give the policy another role."})
+			}
+		}
+	}
+	return out
+}
