@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
-	"github.com/micacloud/mica/controlplane/monitor/eventbus/schedule"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/cron"
 )
 
 // Bus brings events to targets, on the leader.
@@ -116,7 +116,7 @@ func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 			}
 			next := *r
 			next.Next = time.Time{}
-			if s, err := schedule.Parse(r.Schedule); err == nil {
+			if s, err := cron.Parse(r.Schedule); err == nil {
 				if next.Next = s.Next(r.Next); next.Next.Before(tx.Now()) && !next.Next.IsZero() {
 					next.Next = s.Next(tx.Now())
 				}

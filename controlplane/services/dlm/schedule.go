@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/cron"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -114,11 +115,11 @@ func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
 		if r.Interval != nil || r.IntervalUnit != nil || len(r.Times) > 0 {
 			return time.Time{}, invalid("A CreateRule has a CronExpression, or an Interval with its IntervalUnit and Times.")
 		}
-		c, err := parseCron(*r.CronExpression)
+		c, err := cron.ParseDLM(*r.CronExpression)
 		if err != nil {
 			return time.Time{}, err
 		}
-		return c.next(after), nil
+		return c.Next(after), nil
 	}
 	hours := ptr.Val(r.Interval)
 	if !slices.Contains([]int64{1, 2, 3, 4, 6, 8, 12, 24}, hours) || ptr.Val(r.IntervalUnit) != "HOURS" {

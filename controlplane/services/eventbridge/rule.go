@@ -11,10 +11,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
-	"github.com/micacloud/mica/controlplane/monitor/eventbus/schedule"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/cron"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -75,7 +75,7 @@ func due(c *action.Call, r *model.EventRule) error {
 	if r.Schedule == "" {
 		return nil
 	}
-	s, err := schedule.Parse(r.Schedule)
+	s, err := cron.Parse(r.Schedule)
 	if err != nil {
 		return invalid("Parameter ScheduleExpression is not valid: %s.", apierr.Clip(err.Error()))
 	}
