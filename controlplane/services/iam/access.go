@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -83,6 +81,8 @@ type verdict struct {
 	policy.Decision
 	about   wire.Resource
 	context policy.Context
+	// policies are all that were consulted.
+	policies *policy.Policies
 }
 
 // decide returns the decision on that of a call's resources which is allowed least.
@@ -118,7 +118,7 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 				}
 			}
 			if d.Effect > worst.Effect || worst.about.ARN == "" {
-				worst = verdict{d, r, ctx}
+				worst = verdict{d, r, ctx, policies}
 			}
 		}
 	}
@@ -299,57 +299,5 @@ func contextOf(keys map[string][]string) policy.Context {
 			out.Set(k, v...)
 		}
 	}
-	return out
-}
-
-// context returns the condition keys that do not depend on the resource.
-func (who *caller) context(c *action.Call) policy.Context {
-	out := keysOfPrincipal(who.Principal)
-	tags := map[string]string{}
-	if who.Identity != nil {
-		maps.Copy(tags, who.Identity.Tags)
-	}
-	if s := who.session; s != nil {
-		for k, v := range s.Tags { // they take the place of the role's
-			maps.DeleteFunc(tags, func(have, _ string) bool { return folded(have) == folded(k) })
-			tags[k] = v
-		}
-		out.Set("aws:TokenIssueTime", s.Issued.Format(time.RFC3339))
-		out.Set("aws:MultiFactorAuthPresent", strconv.FormatBool(!s.MFA.IsZero()))
-		if !s.MFA.IsZero() {
-			out.Set("aws:MultiFactorAuthAge", strconv.Itoa(int(time.Since(s.MFA).Seconds())))
-		}
-		if s.Provider != "" {
-			out.Set("aws:FederatedProvider", s.Provider)
-		}
-		if s.Instance != "" {
-			out.Set("ec2:SourceInstanceARN", s.Instance)
-		}
-	}
-	out.Tags("aws:PrincipalTag", tags)
-	now := time.Now().UTC()
-	out.Set("aws:CurrentTime", now.Format(time.RFC3339))
-	out.Set("aws:EpochTime", strconv.FormatInt(now.Unix(), 10))
-	out.Set("aws:RequestedRegion", c.Region)
-	out.Set("ec2:Region", c.Region)
-	out.Set("aws:ResourceAccount", c.Account)
-	out.Set("aws:PrincipalIsAWSService", "false")
-	out.Set("aws:ViaAWSService", strconv.FormatBool(c.Identity.Via != ""))
-	if via := c.Identity.Via; via != "" {
-		out.Set("aws:CalledVia", via)
-		out.Set("aws:CalledViaFirst", via)
-		out.Set("aws:CalledViaLast", via)
-	}
-	switch {
-	case c.Identity.VPC != "":
-		out.Set("aws:SourceVpc", c.Identity.VPC)
-		out.Set("aws:VpcSourceIp", c.Identity.From)
-	case c.Identity.From != "":
-		out.Set("aws:SourceIp", c.Identity.From)
-	}
-	if c.Identity.Agent != "" {
-		out.Set("aws:UserAgent", c.Identity.Agent)
-	}
-	out.Set("aws:SecureTransport", strconv.FormatBool(c.Identity.Secure))
 	return out
 }

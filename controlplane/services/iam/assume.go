@@ -57,7 +57,7 @@ func assumable(c *action.Call, who *caller, arn string, keys map[string][]string
 	about := wire.Resource{ARN: arn, Action: names[0], Keys: keys}
 	role := roleNamed(c.Tx, arn)
 	if role == nil { // which roles another account has is its own business
-		return nil, verdict{policy.Decision{Effect: policy.ImplicitDeny, Missing: policy.OfResource}, about, nil}, nil
+		return nil, verdict{Decision: policy.Decision{Effect: policy.ImplicitDeny, Missing: policy.OfResource}, about: about}, nil
 	}
 	policies, err := who.policies(c.Tx)
 	if err != nil {
@@ -69,9 +69,8 @@ func assumable(c *action.Call, who *caller, arn string, keys map[string][]string
 	}
 	policies.Resource, policies.Required = &trust, true
 	ctx := who.context(c).With(contextOf(keys))
-	ctx.Tags("aws:ResourceTag", role.Tags)
-	ctx.Tags("iam:ResourceTag", role.Tags)
-	v := verdict{context: ctx, about: about}
+	setRoleKeys(ctx, role)
+	v := verdict{context: ctx, about: about, policies: policies}
 	for _, name := range names {
 		v.about.Action = name
 		v.Decision = policy.Decide(&policy.Request{Principal: who.Principal, Action: name, Resource: arn, Context: ctx}, policies)
@@ -113,13 +112,8 @@ func (*Access) Trusts(_ store.Reader, role *model.Identity, service, source stri
 	if err != nil {
 		return false, err
 	}
-	ctx := policy.Context{}
-	ctx.Set("aws:SourceAccount", role.Account)
-	ctx.Set("aws:SourceArn", source)
-	ctx.Set("aws:PrincipalIsAWSService", "true")
-	ctx.Set("aws:PrincipalServiceName", service)
-	ctx.Tags("aws:ResourceTag", role.Tags)
-	ctx.Tags("iam:ResourceTag", role.Tags)
+	ctx := serviceContext(role, service, source)
+	setRoleKeys(ctx, role)
 	request := &policy.Request{Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sts:AssumeRole", Resource: role.ARN(), Context: ctx}
 	return policy.Decide(request, &policy.Policies{Resource: &trust, Required: true}).Effect == policy.Allowed, nil
 }

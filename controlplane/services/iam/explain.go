@@ -22,6 +22,10 @@ type Explanation struct {
 	Because    string              `json:"because"`
 	Statements []ExplainedPart     `json:"statements"` // that decided
 	Conditions map[string][]string `json:"conditions"` // what policies could look at
+	// Warnings are about condition keys that Mica never sets. The caller of Explain adds them.
+	Warnings []string `json:"warnings,omitempty"`
+	// Policies are those whose statements about the action use condition keys.
+	Policies []PolicyKeys `json:"-"`
 }
 
 // ExplainedPart is a statement that had a part in a decision.
@@ -72,6 +76,7 @@ func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call)
 		return nil, err
 	}
 	out.Decision, out.Conditions = v.Effect.String(), v.context
+	out.Policies = keysFor(v.policies, c.Account, about.Action)
 	if out.Because == "" {
 		out.Because = v.Decision.String()
 	}

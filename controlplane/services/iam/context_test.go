@@ -1,0 +1,52 @@
+package iam
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/netip"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/kit/authref"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
+	db, owner := store.NewMemory(), model.Owned{Account: "111111111111", Region: "r"}
+	instance := &model.Instance{ID: "i-1", Owned: owner, Interfaces: []string{"eni-1"}}
+	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		return errors.Join(store.VPCs.Put(tx, &model.VPC{ID: "vpc-1", Owned: owner}), store.Instances.Put(tx, instance),
+			store.Interfaces.Put(tx, &model.Interface{ID: "eni-1", Owned: owner, VPC: "vpc-1", PrivateIP: netip.MustParseAddr("10.0.0.4")}))
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	session := &action.Session{Name: "s", MFA: time.Now(), Provider: "p", Instance: instance.ARN(), Tags: map[string]string{"team": "a"}}
+	for _, key := range []string{"aws:SourceIdentity", "id.example:sub", "id.example:aud", "id.example:amr"} { // as sts does
+		SetSessionKey(session, key, "x")
+	}
+	user := &model.Identity{ID: "AIDA1", Account: owner.Account, Kind: model.IAMUser, Name: "amy"}
+	set := serviceContext(user, "ec2.amazonaws.com", instance.ARN())
+	for _, from := range []action.Identity{{From: "192.0.2.1", Agent: "cli", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", VPC: "vpc-1"}} {
+		who := &caller{Principal: principalOf(user), Identity: user, session: session}
+		set = set.With(who.context(&action.Call{Tx: db.Stale().ReadOnly(), Identity: from}))
+	}
+	keys := slices.Collect(maps.Keys(set))
+	for _, key := range keys {
+		if !slices.ContainsFunc(CallerKeys, func(pattern string) bool { return authref.Match(pattern, key) }) {
+			t.Errorf("CallerKeys lacks %s", key)
+		}
+	}
+	for _, pattern := range CallerKeys {
+		if !slices.ContainsFunc(keys, func(key string) bool { return authref.Match(pattern, key) }) {
+			t.Errorf("CallerKeys has %s, which is not set", pattern)
+		}
+	}
+	if set["aws:principaltag/team"] == nil || set["aws:principaltag/aws:key/aws:sourceidentity"] != nil {
+		t.Errorf("the session's tags and keys are mixed up: %v", set)
+	}
+}
