@@ -74,13 +74,13 @@ func (h *host) tailscale(ctx context.Context, cfg Config) Check {
 	if !cfg.PublicPool.IsValid() || !carrierGrade.Overlaps(cfg.PublicPool) {
 		return c
 	}
-	if out, err := h.run(ctx, "iptables", "-w", "-S", "ts-input"); err != nil || !strings.Contains(out, "-j DROP") {
+	if out, err := h.filterRules(ctx, "ts-input"); err != nil || !strings.Contains(out, "-j DROP") {
 		c.Detail = fmt.Sprintf("not on this host; where it is, %v cannot be reached", cfg.PublicPool)
 		return c
 	}
 	c.Status = Fail
 	c.Detail = fmt.Sprintf("Tailscale drops what comes from %v by any link but its own (chain ts-input), and the public addresses %v are in there: ", carrierGrade, cfg.PublicPool)
-	order, _ := h.run(ctx, "iptables", "-w", "-S", "INPUT")
+	order, _ := h.filterRules(ctx, "INPUT")
 	if ours := strings.Index(order, "-j "+strings.ToUpper(cfg.Prefix)+"-INPUT"); ours >= 0 && ours < strings.Index(order, "-j ts-input") {
 		c.Status = Warn
 		c.Detail += "guests can be reached while Mica's rules stand before that chain, which Tailscale's next start changes for some seconds"

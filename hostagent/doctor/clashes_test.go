@@ -34,6 +34,12 @@ func place(t *testing.T) (*nstest.NS, *host) {
 	ns := nstest.New(t, fmt.Sprintf("mt-dr%x", os.Getpid()))
 	return ns, &host{root: t.TempDir(), run: func(ctx context.Context, name string, args ...string) (string, error) {
 		return command(ctx, "ip", append([]string{"netns", "exec", ns.Name, name}, args...)...)
+	}, rules: func(ctx context.Context, table, chain string) (rules []string, err error) {
+		err = ns.Do(func() error {
+			rules, err = kernel.ListRules(ctx, table, chain)
+			return err
+		})
+		return rules, err
 	}}
 }
 

@@ -36,7 +36,7 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 			t.Fatal(err)
 		}
 	}
-	return &host{root: root, run: func(_ context.Context, name string, args ...string) (string, error) {
+	h := &host{root: root, run: func(_ context.Context, name string, args ...string) (string, error) {
 		line := strings.Join(append([]string{name}, args...), " ")
 		for prefix, a := range commands {
 			if strings.HasPrefix(line, prefix) {
@@ -45,6 +45,16 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 		}
 		return "", exec.ErrNotFound
 	}}
+	// go-iptables returns the lines of `iptables -S`, which the fixtures contain.
+	h.rules = func(ctx context.Context, _, chain string) ([]string, error) {
+		out, err := h.run(ctx, "iptables", "-w", "-S", chain)
+		return strings.Split(out, "\n"), err
+	}
+	h.setMatch = func(ctx context.Context) error {
+		_, err := h.run(ctx, "iptables", "-A")
+		return err
+	}
+	return h
 }
 
 var errExit = errors.New("exit status 1")
@@ -72,6 +82,8 @@ func TestSickHosts(t *testing.T) {
 			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Fail, detail: "Unknown device type", fix: "modprobe -a bridge veth"},
 		{name: "no vxlan is bearable", check: func(h *host) func(context.Context, Config) Check { return h.tunnels },
 			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Warn, detail: "several hosts"},
+		{name: "ipset without iptables", check: func(h *host) func(context.Context, Config) Check { return h.sets },
+			commands: map[string]answer{"unshare": {}}, want: Fail, detail: "not found", fix: "apt-get install ipset iptables"},
 		{name: "no forwarding", check: func(h *host) func(context.Context, Config) Check { return h.forwarding },
 			files: map[string]string{"proc/sys/net/ipv4/ip_forward": faults["no forwarding"].out}, want: Warn, fix: "sysctl"},
 		{name: "two flavours", check: func(h *host) func(context.Context, Config) Check { return h.iptables },

@@ -23,6 +23,10 @@ type host struct {
 	locks func() (bool, error)
 	// chains are nf_tables' chains that packets must pass; nil asks this kernel.
 	chains func(prefix string) ([]kernel.FilterChain, error)
+	// rules lists a chain of iptables; nil asks this kernel.
+	rules func(ctx context.Context, table, chain string) ([]string, error)
+	// setMatch tries a rule that matches on an ipset; nil asks this kernel.
+	setMatch func(ctx context.Context) error
 	// synchronized says whether something keeps the clock; nil asks this kernel.
 	synchronized func() (bool, error)
 }
@@ -39,6 +43,16 @@ func command(ctx context.Context, name string, args ...string) (string, error) {
 		err = fmt.Errorf("%s took too long", name)
 	}
 	return strings.TrimSpace(out.String()), err
+}
+
+// filterRules returns a chain of the filter table as `iptables -S` prints it.
+func (h *host) filterRules(ctx context.Context, chain string) (string, error) {
+	list := h.rules
+	if list == nil {
+		list = kernel.ListRules
+	}
+	rules, err := list(ctx, "filter", chain)
+	return strings.Join(rules, "\n"), err
 }
 
 func (h *host) path(p string) string { return filepath.Join(h.root+"/", p) }

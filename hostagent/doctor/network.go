@@ -12,6 +12,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -20,10 +21,18 @@ import (
 // may be built in, or loaded by the attempt itself.
 func (h *host) probe(ctx context.Context, name, script, packages string, modules ...string) Check {
 	out, err := h.run(ctx, "unshare", "--net", "sh", "-ec", script)
+	if err != nil {
+		err = fmt.Errorf("%w: %s", err, out)
+	}
+	return h.probeResult(name, err, packages, modules...)
+}
+
+// probeResult turns the outcome of a probe into a check. The fix installs the packages and loads the modules.
+func (h *host) probeResult(name string, err error, packages string, modules ...string) Check {
 	if err == nil {
 		return Check{Name: name, Status: Pass, Detail: "tried in a namespace: works"}
 	}
-	c := Check{Name: name, Status: Fail, Detail: fmt.Sprintf("tried in a namespace: %v: %s", err, out)}
+	c := Check{Name: name, Status: Fail, Detail: "tried in a namespace: " + strings.TrimSpace(err.Error())}
 	c.Fix = "modprobe -a " + strings.Join(modules, " ")
 	c.apply = h.sh(c.Fix)
 	if packages != "" {
@@ -51,8 +60,19 @@ func (h *host) taps(ctx context.Context, _ Config) Check {
 }
 
 func (h *host) sets(ctx context.Context, _ Config) Check {
-	return h.probe(ctx, "ipset", "ipset create a hash:ip; ipset create n hash:net; ipset create m bitmap:ip,mac range 10.0.0.0/24; iptables -A FORWARD -m set --match-set a src -m conntrack --ctstate NEW -j ACCEPT",
-		"ipset iptables", "ip_set", "ip_set_hash_ip", "ip_set_hash_net", "ip_set_bitmap_ipmac", "xt_set", "nf_conntrack")
+	const (
+		script   = "ipset create a hash:ip; ipset create n hash:net; ipset create m bitmap:ip,mac range 10.0.0.0/24"
+		packages = "ipset iptables"
+	)
+	modules := []string{"ip_set", "ip_set_hash_ip", "ip_set_hash_net", "ip_set_bitmap_ipmac", "xt_set", "nf_conntrack"}
+	if c := h.probe(ctx, "ipset", script, packages, modules...); c.Status != Pass {
+		return c
+	}
+	match := h.setMatch
+	if match == nil {
+		match = kernel.TrySetMatch
+	}
+	return h.probeResult("ipset", match(ctx), packages, modules...)
 }
 
 func (h *host) bridgeFilter(ctx context.Context, _ Config) Check {
@@ -92,10 +112,10 @@ func (h *host) layer2Filters(ctx context.Context, _ Config) Check {
 // forwards for guests: Docker sets the policy of FORWARD to DROP.
 func (h *host) forwardPolicy(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "FORWARD policy", Status: Pass, Detail: "ACCEPT"}
-	out, err := h.run(ctx, "iptables", "-w", "-S", "FORWARD")
+	out, err := h.filterRules(ctx, "FORWARD")
 	switch {
 	case err != nil:
-		c.Status, c.Detail, c.Fix = Fail, fmt.Sprintf("iptables -S FORWARD: %v: %s", err, out), "run as root; apt-get install iptables"
+		c.Status, c.Detail, c.Fix = Fail, "iptables -S FORWARD: "+strings.TrimSpace(err.Error()), "run as root; apt-get install iptables"
 		return c
 	case !strings.Contains(out, "-P FORWARD DROP"):
 		return c

@@ -6,6 +6,7 @@
 // Links, addresses, routes, neighbours, set members and tracked connections go over
 // netlink; the content of chains goes through iptables-restore, a transaction a table, but
 // for public addresses, whose rules change with each launch (translate.go).
+// Single rules, such as the jumps in the host's built-in chains, go through go-iptables (rules.go, ADR 180).
 // Whether somebody else touched the rules is read from nf_tables' generation number,
 // so that looking again costs no process.
 package kernel
@@ -21,6 +22,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -89,7 +91,7 @@ var (
 )
 
 // programs that Apply runs, all of Debian's packages iptables and ebtables.
-var programs = []string{"iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
+var programs = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
 
 // New checks that the programs that are needed exist, and loads kernel modules.
 func New(cfg Config) (*Kernel, error) {
@@ -106,6 +108,10 @@ func New(cfg Config) (*Kernel, error) {
 			return nil, fmt.Errorf("%w: install the packages iptables and ebtables", err)
 		}
 	}
+	if _, err := openIPTables(); err != nil {
+		return nil, err
+	}
+	// go-iptables does not expose the backend.
 	version, err := exec.Command("iptables", "--version").Output()
 	if err != nil {
 		return nil, fmt.Errorf("iptables --version: %w", err)
@@ -177,7 +183,7 @@ func (k *Kernel) do(what string, fn func() error) error {
 // restoreArgs are those of iptables-restore for changing single chains.
 func (k *Kernel) restoreArgs() []string {
 	if k.legacy {
-		return []string{"--noflush", "--wait", "10"} // for the lock that all of them share
+		return []string{"--noflush", "--wait", strconv.Itoa(lockWait)}
 	}
 	return []string{"--noflush"}
 }

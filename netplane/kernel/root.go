@@ -42,54 +42,60 @@ func (k *Kernel) applyRootFilters(ctx context.Context, r plan.HostNamespace) err
 	}
 	gen, genErr := generation()
 	read := parseSave(text)
-	input, names := k.rootDiff(s, r, read)
-	if len(names) == 0 {
+	jumps := diffJumps(r, read)
+	input, names := rootDiff(s, r, read, jumps)
+	if len(names) == 0 && jumps.none() {
 		s.ip, s.jumps, s.generation, s.wanted = r.Tables, r.Jumps, gen, genErr == nil
 		return nil
 	}
-	err = k.do("iptables-restore "+strings.Join(names, ", "), func() error {
-		_, err := k.run(ctx, input, "iptables-restore", k.restoreArgs()...)
-		return err
-	})
-	if err != nil {
+	if err := k.writeRootFilters(ctx, input, names, jumps); err != nil {
 		return err
 	}
-	if err := k.verify(ctx, s, "", r.Tables, nil); err != nil {
+	if read, err = k.verify(ctx, s, "", r.Tables, nil); err != nil {
 		return err
 	}
-	s.ip, s.jumps, s.wanted = r.Tables, r.Jumps, true
+	// If another program displaced a jump between our steps, the next Apply reads the tables again.
+	s.ip, s.jumps, s.wanted = r.Tables, r.Jumps, diffJumps(r, read).none()
 	return nil
 }
 
+// writeRootFilters changes the host's jumps and chains in the order that iptables requires:
+// a chain must exist before a jump to it is added, and can be deleted only after its last jump.
+func (k *Kernel) writeRootFilters(ctx context.Context, input string, names []string, jumps jumpChanges) error {
+	if err := k.deleteJumps(ctx, jumps.obsolete); err != nil {
+		return err
+	}
+	if len(names) > 0 {
+		err := k.do("iptables-restore "+strings.Join(names, ", "), func() error {
+			_, err := k.run(ctx, input, "iptables-restore", k.restoreArgs()...)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return k.insertJumps(ctx, jumps.missing)
+}
+
 // rootDiff is the input of iptables-restore --noflush for the host's namespace.
-func (k *Kernel) rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead) (string, []string) {
+func rootDiff(s *tableState, r plan.HostNamespace, read chainsAsRead, jumps jumpChanges) (string, []string) {
 	var input strings.Builder
 	var names []string
-	for _, table := range []string{"filter", "nat"} {
+	for _, table := range rootTables {
 		have := read[table]
 		want := plan.Table{Name: table}
 		if i := slices.IndexFunc(r.Tables, func(t plan.Table) bool { return t.Name == table }); i >= 0 {
 			want = r.Tables[i]
 		}
 		diff, what := s.diff("iptables", want, have.only(func(chain string) bool { return isOurs(r, chain) }))
-		add, jumps := jumpDiff(r, table, have)
-		if len(what)+len(jumps) == 0 {
+		moves, moved := jumps.moves(table)
+		if len(what)+len(moved) == 0 {
 			continue
 		}
-		// Chains are declared first and dropped last; the jumps go between, where
-		// a new chain exists and an old one has no references left.
-		declare, drop := splitDrops(diff)
-		fmt.Fprintf(&input, "*%s\n%s%s%sCOMMIT\n", table, declare, add, drop)
-		names = append(append(names, what...), jumps...)
+		fmt.Fprintf(&input, "*%s\n%s%sCOMMIT\n", table, diff, moves)
+		names = append(append(names, what...), moved...)
 	}
 	return input.String(), names
-}
-
-func splitDrops(diff string) (before, drops string) {
-	if i := strings.Index(diff, "-X "); i >= 0 {
-		return diff[:i], diff[i:]
-	}
-	return diff, ""
 }
 
 // only is the part of a table with the chains that ours accepts.
@@ -106,60 +112,10 @@ func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
 	return out
 }
 
-// otherJump is the way to another Mica's chain, which may stand before ours.
-var otherJump = regexp.MustCompile(`^-j [A-Z][A-Z0-9-]*-(FORWARD|INPUT|POSTROUTING)$`)
-
-// rootChains are the built-in chains of the host that lead to ours.
-var rootChains = []string{"INPUT", "FORWARD", "POSTROUTING"}
-
 // isOurs tells our chains from those of a Mica whose prefix begins as ours does.
 func isOurs(r plan.HostNamespace, chain string) bool {
 	name, ok := strings.CutPrefix(chain, r.ChainPrefix)
 	return ok && (name == "TUNNELS" || name == "MEMBERS" || slices.Contains(rootChains, name))
-}
-
-func isOtherJump(rule string) bool {
-	return otherJump.MatchString(rule) && !strings.HasPrefix(rule, "-j DOCKER")
-}
-
-// jumpDiff has each of our chains asked first, before a DROP of somebody else's.
-func jumpDiff(r plan.HostNamespace, table string, have *tableAsRead) (string, []string) {
-	var b strings.Builder
-	var names []string
-	for _, chain := range rootChains {
-		var want string
-		for _, j := range r.Jumps {
-			if j.Table == table && j.Chain == chain {
-				want = "-j " + j.To
-			}
-		}
-		var found int
-		first := true
-		if have != nil {
-			early := true
-			for _, rule := range have.rules[chain] {
-				if rule == want {
-					first = early
-					found++
-					continue
-				}
-				if to, ok := strings.CutPrefix(rule, "-j "); ok && isOurs(r, to) { // of an older plan
-					fmt.Fprintf(&b, "-D %s %s\n", chain, rule)
-					names = append(names, "no "+table+"/"+chain+" "+rule)
-				}
-				early = early && isOtherJump(rule)
-			}
-		}
-		if want == "" || found == 1 && first {
-			continue
-		}
-		for range found {
-			fmt.Fprintf(&b, "-D %s %s\n", chain, want)
-		}
-		fmt.Fprintf(&b, "-I %s 1 %s\n", chain, want)
-		names = append(names, table+"/"+chain+" "+want)
-	}
-	return b.String(), names
 }
 
 // routePriority marks the host's unreachable routes as ours and no other Mica's.

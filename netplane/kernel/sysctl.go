@@ -108,11 +108,12 @@ func (k *Kernel) restoreSysctls(ctx context.Context) error {
 		return err
 	}
 	if len(was) > 0 {
-		text, err := k.run(ctx, "", "iptables-save")
+		k.counts.Execs++
+		rules, err := ListRules(ctx, "filter", "FORWARD")
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(parseSave(text).rules("filter", "FORWARD"), isOtherJump) {
+		if slices.ContainsFunc(rules, func(rule string) bool { return isOtherJump(strings.TrimPrefix(rule, "-A FORWARD ")) }) {
 			was = nil
 		}
 	}

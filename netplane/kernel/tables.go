@@ -149,7 +149,7 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 	}
 	if changedIP || changedBridge {
 		// Look again the next time: between our write and now somebody may have written.
-		if err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
+		if _, err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
 			return false, err
 		}
 	} else if s.generation, err = generation(); err != nil && !k.legacy {
@@ -209,11 +209,11 @@ func asRead(t plan.Table) *tableAsRead {
 	return out
 }
 
-// verify reads back what was written, to know how the kernel prints it.
-func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) error {
-	var err error
+// verify reads back what was written, to learn how the kernel prints it. It returns the output of iptables-save,
+// or nil if ip is empty.
+func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip, bridge []plan.Table) (readIP chainsAsRead, err error) {
 	if s.generation, err = generation(); err != nil && !k.legacy {
-		return err
+		return nil, err
 	}
 	for program, tables := range map[string][]plan.Table{"iptables": ip, "ebtables": bridge} {
 		if len(tables) == 0 {
@@ -221,20 +221,23 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 		}
 		text, err := k.run(ctx, "", program+"-save")
 		if err != nil {
-			return err
+			return nil, err
 		}
 		read := parseSave(text)
+		if program == "iptables" {
+			readIP = read
+		}
 		for _, t := range tables {
 			for _, c := range t.Chains {
 				have, ok := read[t.Name]
 				if !ok || len(have.rules[c.Name]) != len(c.Rules) {
-					return fmt.Errorf("%s: chain %s of table %s%s did not take its rules", program, c.Name, t.Name, in(namespace))
+					return nil, fmt.Errorf("%s: chain %s of table %s%s did not take its rules", program, c.Name, t.Name, in(namespace))
 				}
 				s.printed[chainKey(program, t.Name, c.Name)] = printed{c.Rules, have.rules[c.Name]}
 			}
 		}
 	}
-	return nil
+	return readIP, nil
 }
 
 func chainKey(program, table, chain string) string { return program + " " + table + " " + chain }
