@@ -225,7 +225,7 @@ type Boot struct {
 	// migrate.go, which writes it.
 	Move Move
 
-	// What follows is written by lifecycle's elsewhere.go. Attempts are the hosts that could
+	// What follows is written by lifecycle's reschedule.go. Attempts are the hosts that could
 	// not start the guest, for which this boot was placed, oldest first. First says that no
 	// boot before has run: the root volume is made again. Elsewhere says that the boot failed
 	// and the next is to be placed on another host.

@@ -9,7 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// This file and others, which law_test.go lists, are run by every replica on the log alone:
+// This file and others, which determinism_test.go lists, are run by every replica on the log alone:
 // they read no clock, no random and no map order. A test holds them to it.
 
 // ErrNewerSchema says that an entry, a row or a snapshot was written by a newer program.

@@ -13,7 +13,7 @@ import (
 
 // replicated is what every replica runs on the log alone.
 var replicated = []string{
-	"store/entry.go", "store/packed.go", "store/replica.go", "store/snapshot.go", "store/reshape.go", "store/codec.go", "store/rowcodec.go", "store/rowdecode.go", "store/decoding.go", "store/schema.go", "store/schemas.go", "store/working.go",
+	"store/entry.go", "store/compression.go", "store/replica.go", "store/snapshot.go", "store/schema_migration.go", "store/codec.go", "store/rowcodec.go", "store/rowdecode.go", "store/decoding.go", "store/schema.go", "store/schemas.go", "store/working_state.go",
 	"tree/tree.go", "tree/leaf.go", "tree/delta.go", "tree/cursor.go", "tree/pack.go",
 }
 
