@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -76,6 +77,8 @@ type API struct {
 	ShutOut func(tx *store.Tx, host string) error
 	// ExplainAccess says what decides somebody's call. given has condition keys of the request.
 	ExplainAccess func(v store.View, who, action, resource string, given map[string][]string) (any, error)
+	// AccessFindings lists the resources and policies whose permissions do not work as their owners expect.
+	AccessFindings func(ctx context.Context, v store.View) []kit.Finding
 	// Placement is the operator's policy for the hosts.
 	Placement scheduler.Policy
 	Quotas    Quotas
@@ -121,6 +124,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/accounts", answer(a.accounts))
 	handle("POST /v1/accounts", answer(a.addAccount))
 	handle("GET /v1/access/explain", answer(a.explainAccess))
+	handle("GET /v1/access/findings", answer(a.accessFindings))
 	handle("POST /v1/accounts/{account}/key", answer(a.replaceKey))
 	handle("DELETE /v1/keys/{key}", answer(a.removeKey))
 	a.registerHosts(handle)

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -24,4 +25,12 @@ func (a *API) explainAccess(r *http.Request) (any, error) {
 		given[key] = append(given[key], value)
 	}
 	return a.ExplainAccess(v, q.Get("who"), q.Get("action"), q.Get("resource"), given)
+}
+
+func (a *API) accessFindings(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	return append([]kit.Finding{}, a.AccessFindings(r.Context(), v)...), nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/cron"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -45,11 +46,7 @@ func (in Settings) applyTo(p *model.BackupPlan) error {
 // nextDue returns the first time of the schedule after a given one.
 func nextDue(p *model.BackupPlan, after time.Time) time.Time {
 	at, _ := time.Parse("15:04", p.At) // applyTo has checked it
-	t := after.UTC().Truncate(24 * time.Hour).Add(time.Duration(at.Hour()-24)*time.Hour + time.Duration(at.Minute())*time.Minute)
-	for !t.After(after) {
-		t = t.Add(time.Duration(p.Hours) * time.Hour)
-	}
-	return t
+	return cron.Every(time.Duration(p.Hours)*time.Hour, time.Duration(at.Hour())*time.Hour+time.Duration(at.Minute())*time.Minute, after)
 }
 
 // On turns backups on or changes their settings, and begins a backup. The plan changes only after every host that is up

@@ -1,6 +1,8 @@
 package services
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -8,8 +10,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Question is who wants to do what to which resource.
@@ -21,23 +25,27 @@ type Question struct {
 }
 
 // Explain says what decides a call, by the code that decides real ones.
-func Explain(r *wire.Registry[*action.Call], v store.View, regions []string, q Question) (*iam.Explanation, error) {
-	name, err := actionNamed(r, q.Action)
+func Explain(env *kit.Env, v store.View, regions []string, q Question) (*iam.Explanation, error) {
+	name, err := actionNamed(env.Registry, q.Action)
 	if err != nil {
 		return nil, err
 	}
 	c := &action.Call{Tx: v.ReadOnly(), Region: regions[0]}
-	return new(iam.Access).Explain(c, q.Who, func(c *action.Call) (wire.Resource, error) {
+	e, err := new(iam.Access).Explain(c, q.Who, func(c *action.Call) (wire.Resource, error) {
 		about, err := resourceNamed(c, regions, q.Resource)
+		about = env.Registry.WithResourceTags(c, []wire.Resource{about})[0]
 		about.Action = name
-		if about.Keys == nil {
-			about.Keys = map[string][]string{}
-		}
-		for k, values := range q.Given {
-			about.Keys[k] = values
-		}
+		maps.Copy(about.Keys, q.Given)
 		return about, err
 	})
+	if err != nil {
+		return nil, err
+	}
+	catalog := newKeyCatalog(env)
+	for _, p := range e.Policies {
+		e.Warnings = append(e.Warnings, catalog.warnings(p)...)
+	}
+	return e, nil
 }
 
 // byOthers are permissions that belong to no action of their own.
@@ -70,13 +78,13 @@ func resourceNamed(c *action.Call, regions []string, name string) (wire.Resource
 	if name == "" || name == "*" {
 		return wire.Resource{ARN: "*"}, nil
 	}
-	arn := strings.SplitN(name, ":", 6)
-	if len(arn) == 6 && arn[2] == "iam" {
+	a, isARN := arn.Parse(name)
+	if a.Service == "iam" {
 		return iam.ResourceNamed(c, name), nil
 	}
-	if len(arn) != 6 || arn[2] == "ec2" {
+	if !isARN || a.Service == "ec2" {
 		for _, region := range regions {
-			if len(arn) == 6 && arn[3] != region {
+			if isARN && a.Region != region {
 				continue
 			}
 			c.Region = region
@@ -85,8 +93,11 @@ func resourceNamed(c *action.Call, regions []string, name string) (wire.Resource
 			}
 		}
 	}
-	if len(arn) != 6 {
+	if !isARN {
 		return wire.Resource{}, apierr.New("InvalidParameterValue", "account %s has nothing with the id %s; an ARN also names what is not there yet", c.Account, strconv.Quote(name))
+	}
+	if slices.Contains(regions, a.Region) {
+		c.Region = a.Region
 	}
 	return wire.Resource{ARN: name}, nil
 }

@@ -15,7 +15,7 @@ import (
 // TestExplain: the answer names the statement that decided, by what the resource is now and what the request would say.
 func TestExplain(t *testing.T) {
 	const account, id = "111111111111", "vol-0123456789abcdef0"
-	r := New(Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: "north-1"}, {Name: "south-1"}}, PublicPool: netip.MustParsePrefix("198.19.0.0/16")}}).Registry
+	r := New(Config{EC2: ec2.Deps{Regions: []ec2.Region{{Name: "north-1"}, {Name: "south-1"}}, PublicPool: netip.MustParsePrefix("198.19.0.0/16")}})
 	db := store.NewMemory()
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		return errors.Join(

@@ -257,3 +257,13 @@ func (s *Schedule) Next(after time.Time) time.Time {
 	}
 	return time.Time{}
 }
+
+// Every returns the first time after a given one in a series with a fixed interval. The series passes through offset
+// after midnight UTC.
+func Every(interval, offset time.Duration, after time.Time) time.Time {
+	t := after.UTC().Truncate(24 * time.Hour).Add(offset - 24*time.Hour)
+	for !t.After(after) {
+		t = t.Add(interval)
+	}
+	return t
+}

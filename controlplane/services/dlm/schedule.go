@@ -133,17 +133,7 @@ func next(r *dlm.CreateRule, after time.Time) (time.Time, error) {
 		}
 		begins = time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute
 	}
-	return every(time.Duration(hours)*time.Hour, begins, after), nil
-}
-
-// every returns the first time after another of those that are an interval apart, one of them so long after midnight.
-func every(interval, begins time.Duration, after time.Time) time.Time {
-	day := after.UTC().Truncate(24 * time.Hour)
-	t := day.Add(begins - 24*time.Hour)
-	for !t.After(after) {
-		t = t.Add(interval)
-	}
-	return t
+	return cron.Every(time.Duration(hours)*time.Hour, begins, after), nil
 }
 
 // schedule is one of a policy's, as it is carried out.

@@ -151,8 +151,8 @@ func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, erro
 // Finding is a stored resource that acts with more permissions than it would be given today, or that can no longer act.
 // `mica doctor` lists them.
 type Finding struct {
-	Resource string // an ARN
-	Problem  string // a sentence that says what to do
+	Resource string `json:"resource"` // an ARN
+	Problem  string `json:"problem"`  // a sentence that says what to do
 }
 
 // Findings returns the findings of all services.

@@ -5,6 +5,9 @@ package kit
 import (
 	"context"
 	"log/slog"
+	"maps"
+	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/trail"
@@ -13,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
@@ -54,6 +58,20 @@ type Service struct {
 	// Sensitive names, by action, a member whose values the audit trail hides. Members with a name like
 	// Password or UserData are always hidden.
 	Sensitive map[string]string
+}
+
+// Unset returns the entry of UnsetKeys that covers a condition key of an action, or "".
+func (s Service) Unset(action, key string) string {
+	for _, entry := range slices.Sorted(maps.Keys(s.UnsetKeys)) {
+		text := key
+		if strings.Contains(entry, " ") {
+			text = action + " " + key
+		}
+		if authref.Match(entry, text) {
+			return entry
+		}
+	}
+	return ""
 }
 
 // Env is what services may use besides the state. Tests leave out what they do not need.

@@ -20,7 +20,7 @@ func TestDocumentedConditionKeysAreSet(t *testing.T) {
 		missing, used := map[string][]string{}, map[string]bool{}
 		for _, a := range actions {
 			for _, key := range w.missingKeys(a) {
-				if entry := unsetEntry(s, a.Name, key); entry != "" {
+				if entry := s.Unset(a.Name, key); entry != "" {
 					used[entry] = true
 				} else if !slices.Contains(missing[key], a.Name) {
 					missing[key] = append(missing[key], a.Name)
@@ -36,16 +36,6 @@ func TestDocumentedConditionKeysAreSet(t *testing.T) {
 			}
 		}
 	})
-}
-
-// unsetEntry returns the entry of a service's UnsetKeys that covers a key of an action, or "".
-func unsetEntry(s kit.Service, action, key string) string {
-	for _, entry := range slices.Sorted(maps.Keys(s.UnsetKeys)) {
-		if authref.Match(entry, key) && !strings.Contains(entry, " ") || strings.Contains(entry, " ") && authref.Match(entry, action+" "+key) {
-			return entry
-		}
-	}
-	return ""
 }
 
 // missingKeys returns the documented keys of an action that none of its sample requests sets.
