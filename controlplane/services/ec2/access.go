@@ -10,8 +10,11 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -193,7 +196,7 @@ func behind(c *action.Call, id string) (out []string) {
 			out = append(out, e.ID, e.Interface)
 		}
 	case strings.HasPrefix(id, ids.Attachment+"-"):
-		for i := range ownedRows(store.Interfaces)(c) {
+		for i := range resource.OwnedRows(store.Interfaces)(c) {
 			if i.AttachmentID == id {
 				out = append(out, i.ID, i.Instance)
 			}
@@ -203,11 +206,11 @@ func behind(c *action.Call, id string) (out []string) {
 			out = append(out, p.Accepter.VPC)
 		}
 	case prefix == ids.RouteTableAssoc:
-		if t, subnet, err := findAssociation(c, id); err == nil {
+		if t, subnet, err := vpc.FindRouteTableAssociation(c, id); err == nil {
 			out = append(out, t.ID, subnet)
 		}
 	case prefix == ids.NetworkACLAssoc:
-		if n, subnet, err := aclAssociation(c, id); err == nil {
+		if n, subnet, err := vpc.FindACLAssociation(c, id); err == nil {
 			out = append(out, n.ID, subnet)
 		}
 	case strings.HasPrefix(id, ids.ProfileAssoc+"-"):
@@ -215,7 +218,7 @@ func behind(c *action.Call, id string) (out []string) {
 			out = append(out, i.ID)
 		}
 	case strings.HasPrefix(id, ids.VPCCIDRAssoc+"-"):
-		for v := range ownedRows(store.VPCs)(c) {
+		for v := range resource.OwnedRows(store.VPCs)(c) {
 			if slices.ContainsFunc(v.Secondary, func(b model.CIDRBlock) bool { return b.ID == id }) {
 				out = append(out, v.ID)
 			}
@@ -236,12 +239,12 @@ func (r *accessOf) field(name string) string {
 
 // named adds the resources of a type that the request names, by id or otherwise.
 func (r *accessOf) named(resourceType string) {
-	i := slices.IndexFunc(taggables, func(t taggable) bool { return t.resourceType == resourceType })
+	i := slices.IndexFunc(taggables, func(t resource.Taggable) bool { return t.ResourceType == resourceType })
 	if i < 0 {
 		return
 	}
 	for _, id := range r.texts {
-		if ids.Valid(taggables[i].kind.prefix, id) {
+		if ids.Valid(taggables[i].Kind.Prefix, id) {
 			r.existing(taggables[i], id)
 		}
 	}
@@ -259,13 +262,13 @@ func (r *accessOf) named(resourceType string) {
 			r.existing(taggables[i], t.ID)
 		}
 	case "security-group":
-		for g := range ownedRows(store.SecurityGroups)(r.Call) {
+		for g := range resource.OwnedRows(store.SecurityGroups)(r.Call) {
 			if g.Name == r.field("GroupName") && isDefaultVPC(r.Call, g.VPC) {
 				r.existing(taggables[i], g.ID)
 			}
 		}
 	case "elastic-ip":
-		for e := range ownedRows(store.ElasticIPs)(r.Call) {
+		for e := range resource.OwnedRows(store.ElasticIPs)(r.Call) {
 			if e.PublicIP.String() == r.field("PublicIp") {
 				r.existing(taggables[i], e.ID)
 			}
@@ -285,7 +288,7 @@ func (r *accessOf) tagged(in wire.Input) {
 	}
 	for _, id := range about {
 		for _, t := range taggables {
-			if ids.Valid(t.kind.prefix, id) {
+			if ids.Valid(t.Kind.Prefix, id) {
 				r.existing(t, id)
 				maps.Copy(r.out[len(r.out)-1].Keys, requested(tags))
 			}
@@ -321,19 +324,19 @@ func (r *accessOf) makes(resourceType string, keys map[string][]string) {
 }
 
 // existing adds a resource by its id. Of what is not there or another's there is the name alone.
-func (r *accessOf) existing(t taggable, id string) {
+func (r *accessOf) existing(t resource.Taggable, id string) {
 	keys := map[string][]string{}
-	tags, own := t.get(r.Call, id)
+	tags, own := t.Get(r.Call, id)
 	for k, v := range tags {
 		keys["aws:ResourceTag/"+k], keys["ec2:ResourceTag/"+k] = []string{v}, []string{v}
 	}
 	name := id
 	if own {
-		name = r.describe(t.resourceType, id, keys)
-	} else if t.resourceType == "image" {
-		r.describe(t.resourceType, id, keys)
+		name = r.describe(t.ResourceType, id, keys)
+	} else if t.ResourceType == "image" {
+		r.describe(t.ResourceType, id, keys)
 	}
-	r.add(t.resourceType, name, keys)
+	r.add(t.ResourceType, name, keys)
 }
 
 func (r *accessOf) add(resourceType, name string, keys map[string][]string) {
@@ -344,9 +347,9 @@ func (r *accessOf) add(resourceType, name string, keys map[string][]string) {
 	if resourceType == "image" || resourceType == "snapshot" {
 		account = "" // they can be shared, and their ARNs have no account
 	}
-	arn := "arn:aws:ec2:" + r.Region + ":" + account + ":" + resourceType + "/" + name
-	if !slices.ContainsFunc(r.out, func(x wire.Resource) bool { return x.ARN == arn && name != "*" }) {
-		r.out = append(r.out, wire.Resource{ARN: arn, Keys: keys})
+	text := arn.Of("ec2", r.Region, account, resourceType+"/"+name)
+	if !slices.ContainsFunc(r.out, func(x wire.Resource) bool { return x.ARN == text && name != "*" }) {
+		r.out = append(r.out, wire.Resource{ARN: text, Keys: keys})
 	}
 }
 
@@ -362,7 +365,7 @@ func (r *accessOf) describe(resourceType, id string, keys map[string][]string) s
 			set(name, strconv.Itoa(n))
 		}
 	}
-	arn := func(resourceType, id string) string {
+	arnOf := func(resourceType, id string) string {
 		if id == "" {
 			return ""
 		}
@@ -400,26 +403,26 @@ func (r *accessOf) describe(resourceType, id string, keys map[string][]string) s
 	case "subnet":
 		s := store.Subnets.Get(r, id)
 		set("SubnetID", id)
-		set("Vpc", arn("vpc", s.VPC))
+		set("Vpc", arnOf("vpc", s.VPC))
 		set("AvailabilityZone", s.Zone)
 	case "security-group":
 		set("SecurityGroupID", id)
-		set("Vpc", arn("vpc", store.SecurityGroups.Get(r, id).VPC))
+		set("Vpc", arnOf("vpc", store.SecurityGroups.Get(r, id).VPC))
 	case "network-interface":
 		i := store.Interfaces.Get(r, id)
 		set("NetworkInterfaceID", id)
-		set("Subnet", arn("subnet", i.Subnet))
-		set("Vpc", arn("vpc", i.VPC))
+		set("Subnet", arnOf("subnet", i.Subnet))
+		set("Vpc", arnOf("vpc", i.VPC))
 		set("AvailabilityZone", i.Zone)
 	case "vpc":
 		set("VpcID", id)
 		set("Tenancy", orText(store.VPCs.Get(r, id).Tenancy, "default"))
 	case "route-table":
 		set("RouteTableID", id)
-		set("Vpc", arn("vpc", store.RouteTables.Get(r, id).VPC))
+		set("Vpc", arnOf("vpc", store.RouteTables.Get(r, id).VPC))
 	case "network-acl":
 		set("NetworkAclID", id)
-		set("Vpc", arn("vpc", store.NetworkACLs.Get(r, id).VPC))
+		set("Vpc", arnOf("vpc", store.NetworkACLs.Get(r, id).VPC))
 	case "internet-gateway":
 		set("InternetGatewayID", id)
 	case "elastic-ip":
@@ -427,7 +430,7 @@ func (r *accessOf) describe(resourceType, id string, keys map[string][]string) s
 		set("Domain", "vpc")
 		set("PublicIpAddress", store.ElasticIPs.Get(r, id).PublicIP.String())
 	case "natgateway":
-		set("Vpc", arn("vpc", store.NATGateways.Get(r, id).VPC))
+		set("Vpc", arnOf("vpc", store.NATGateways.Get(r, id).VPC))
 	case "instance-connect-endpoint":
 		set("SubnetID", store.ConnectEndpoints.Get(r, id).Subnet)
 	case "dhcp-options":
@@ -448,8 +451,8 @@ func (r *accessOf) describe(resourceType, id string, keys map[string][]string) s
 	case "vpc-peering-connection":
 		p := store.Peerings.Get(r, id)
 		set("VpcPeeringConnectionID", id)
-		set("RequesterVpc", "arn:aws:ec2:"+p.Requester.Region+":"+p.Requester.Account+":vpc/"+p.Requester.VPC)
-		set("AccepterVpc", "arn:aws:ec2:"+p.Accepter.Region+":"+p.Accepter.Account+":vpc/"+p.Accepter.VPC)
+		set("RequesterVpc", p.Requester.ARNOf("ec2", "vpc/"+p.Requester.VPC))
+		set("AccepterVpc", p.Accepter.ARNOf("ec2", "vpc/"+p.Accepter.VPC))
 	case "key-pair":
 		k := store.KeyPairs.Get(r, id)
 		set("KeyPairName", k.Name)

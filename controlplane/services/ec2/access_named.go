@@ -13,10 +13,10 @@ import (
 func ResourceNamed(c *action.Call, name string) (wire.Resource, bool) {
 	id := name[strings.LastIndexByte(name, '/')+1:]
 	for _, t := range taggables {
-		if !ids.Valid(t.kind.prefix, id) {
+		if !ids.Valid(t.Kind.Prefix, id) {
 			continue
 		}
-		if _, ok := t.get(c, id); ok {
+		if _, ok := t.Get(c, id); ok {
 			r := &accessOf{Call: c}
 			r.existing(t, id)
 			return r.out[0], true

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
@@ -26,7 +27,7 @@ func TestEveryActionHasItsAccess(t *testing.T) {
 			if kind = strings.TrimLeft(kind, "+?"); kind == "*" {
 				continue
 			}
-			if !slices.ContainsFunc(taggables, func(t taggable) bool { return t.resourceType == kind }) {
+			if !slices.ContainsFunc(taggables, func(t resource.Taggable) bool { return t.ResourceType == kind }) {
 				t.Errorf("%s is decided on %q, which is not among the taggables of tag.go", name, kind)
 			}
 		}

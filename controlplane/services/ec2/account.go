@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -21,7 +22,7 @@ func fixed(v string) func(*API, *action.Call) string {
 }
 
 func limitOf(q quota.Quota) func(*API, *action.Call) string {
-	return func(a *API, c *action.Call) string { return strconv.Itoa(a.limit(c, q)) }
+	return func(a *API, c *action.Call) string { return strconv.Itoa(a.cloud.Limit(c, q)) }
 }
 
 // accountAttributes are all that EC2 has. max-instances is of EC2-Classic and says
@@ -29,15 +30,15 @@ func limitOf(q quota.Quota) func(*API, *action.Call) string {
 var accountAttributes = []accountAttribute{
 	{"supported-platforms", fixed("VPC")},
 	{"default-vpc", func(_ *API, c *action.Call) string {
-		if v := findDefaultVPC(c, c.Account, c.Region); v != nil {
+		if v := vpc.FindDefaultVPC(c, c.Account, c.Region); v != nil {
 			return v.ID
 		}
 		return "none"
 	}},
 	{"max-instances", fixed("20")},
-	{"vpc-max-security-groups-per-interface", limitOf(quotaInterfaceGroups)},
-	{"max-elastic-ips", limitOf(quotaAddresses)},
-	{"vpc-max-elastic-ips", limitOf(quotaAddresses)},
+	{"vpc-max-security-groups-per-interface", limitOf(vpc.InterfaceGroupsQuota)},
+	{"max-elastic-ips", limitOf(vpc.AddressesQuota)},
+	{"vpc-max-elastic-ips", limitOf(vpc.AddressesQuota)},
 }
 
 func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountAttributesRequest) (*gen.DescribeAccountAttributesResult, error) {

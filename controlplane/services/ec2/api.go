@@ -1,6 +1,6 @@
-// Package ec2 has the actions of EC2's API, a file a resource. An action is a
-// function over a transaction; the types of its request and answer are generated
-// from AWS's published model, and package wire puts HTTP around it.
+// Package ec2 has the actions of the EC2 API, with one file for each resource. Instances, volumes and images are here,
+// and the network actions are in package vpc. An action is a function over a transaction. The types of its request
+// and response are generated from AWS's published model, and package wire serves it over HTTP.
 package ec2
 
 import (
@@ -11,21 +11,16 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
 // Zone is an availability zone.
-type Zone struct {
-	Name string // eu-central-1a
-	ID   string // euc1-az1
-}
+type Zone = resource.Zone
 
 // Region is a region with its zones.
-type Region struct {
-	Name     string
-	Endpoint string // host name, with the port if it is not the scheme's own
-	Zones    []Zone
-}
+type Region = resource.Region
 
 // Deps is what the actions need besides the store.
 type Deps struct {
@@ -59,18 +54,16 @@ type Deps struct {
 
 // API answers the actions.
 type API struct {
-	deps Deps
-	env  *kit.Env
+	deps    Deps
+	env     *kit.Env
+	cloud   *resource.Cloud
+	network *vpc.API
 }
 
-// region returns the region of a name, or nil if the cluster does not serve it.
-func (a *API) region(name string) *Region {
-	for i := range a.deps.Regions {
-		if a.deps.Regions[i].Name == name {
-			return &a.deps.Regions[i]
-		}
-	}
-	return nil
+func newAPI(deps Deps, env *kit.Env) *API {
+	a := &API{deps: deps, env: env, cloud: &resource.Cloud{Regions: deps.Regions, Quotas: deps.Quotas}}
+	a.network = vpc.New(a.cloud, vpc.Deps{PublicPool: deps.PublicPool, InstanceLimits: a.instanceLimits})
+	return a
 }
 
 // With returns the constructor of the service.
@@ -79,10 +72,11 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 		deps.Types = StandardTypes()
 	}
 	return func(env *kit.Env) kit.Service {
-		a := &API{deps: deps, env: env}
+		a := newAPI(deps, env)
 		market := Market{a}
 		return kit.Service{
 			API: wire.EC2, Register: a.register, Quotas: Quotas(),
+			Tags: resourceTags, TagKey: "ec2:ResourceTag",
 			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
 		}
 	}
@@ -112,6 +106,8 @@ func (a *API) register(r *kit.Registry) {
 	a.registerVolumes(r)
 	a.registerSnapshots(r)
 	a.registerKeyPairs(r)
-	a.registerNetwork(r)
+	a.network.Register(r)
+	a.registerTags(r)
+	a.registerRegions(r)
 	r.ResourcesOf(wire.EC2.Name, a.resources)
 }

@@ -1,7 +1,6 @@
 package ec2
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -35,7 +35,7 @@ func (a *API) registerCapacityReservations(r *wire.Registry[*action.Call]) {
 	wire.Replay(r, "CreateCapacityReservation", func(c *action.Call, id string) (*gen.CreateCapacityReservationResult, error) {
 		row := store.CapacityReservations.Get(c, id)
 		if row == nil {
-			return nil, capacityKind.missing(id)
+			return nil, resource.CapacityReservationKind.NotFound(id)
 		}
 		return &gen.CreateCapacityReservationResult{CapacityReservation: toCapacityReservation(row)}, nil
 	})
@@ -54,7 +54,7 @@ func checkCreateCapacity(in *gen.CreateCapacityReservationRequest) error {
 	case *in.InstancePlatform != linux:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: the platform %s.", *in.InstancePlatform)
 	case in.AvailabilityZone == nil && in.AvailabilityZoneId == nil:
-		return missing("AvailabilityZone")
+		return resource.MissingParameter("AvailabilityZone")
 	case in.AvailabilityZone != nil && in.AvailabilityZoneId != nil:
 		return apierr.New("InvalidParameterCombination", "Specify either an Availability Zone or an Availability Zone ID, not both.")
 	case in.OutpostArn != nil || in.PlacementGroupArn != nil || ptr.Val(in.EphemeralStorage):
@@ -99,17 +99,17 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	if err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "capacity-reservation")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "capacity-reservation")
 	if err != nil {
 		return nil, err
 	}
-	zone, err := a.zoneOf(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
+	zone, err := a.cloud.ZoneName(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
 	if err != nil {
 		return nil, err
 	}
 	row := &model.CapacityReservation{
 		ID: ids.New(ids.CapacityReserve), Owned: c.Owner(), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: linux,
-		Tenancy: ptr.Or(in.Tenancy, tenancyDefault), EBSOptimized: ptr.Val(in.EbsOptimized), Match: ptr.Or(in.InstanceMatchCriteria, matchOpen),
+		Tenancy: ptr.Or(in.Tenancy, resource.TenancyDefault), EBSOptimized: ptr.Val(in.EbsOptimized), Match: ptr.Or(in.InstanceMatchCriteria, matchOpen),
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Total: int(*in.InstanceCount), State: model.ReservationActive, Created: c.Now(),
 		Tags: tags["capacity-reservation"].Clone(),
 	}
@@ -127,18 +127,6 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	}
 	c.Made = row.ID
 	return &gen.CreateCapacityReservationResult{CapacityReservation: toCapacityReservation(store.CapacityReservations.Get(c, row.ID))}, nil
-}
-
-// zoneOf returns the zone of a name or an id.
-func (a *API) zoneOf(c *action.Call, name, id string) (string, error) {
-	if region := a.region(c.Region); region != nil {
-		for _, z := range region.Zones {
-			if z.Name == name || id != "" && z.ID == id {
-				return z.Name, nil
-			}
-		}
-	}
-	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(name+id))
 }
 
 // addSlots finds room for n more instances of a reservation: for all of them or none.
@@ -189,7 +177,7 @@ func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityRe
 
 // activeReservation returns the caller's reservation, if it has not ended.
 func activeReservation(c *action.Call, id *string) (*model.CapacityReservation, error) {
-	row, err := require(c, capacityKind, store.CapacityReservations, ptr.Val(id))
+	row, err := resource.Require(c, resource.CapacityReservationKind, store.CapacityReservations, ptr.Val(id))
 	if err == nil && row.State != model.ReservationActive {
 		err = apierr.New("InvalidCapacityReservationState", "The Capacity Reservation '%s' is %s, not active.", row.ID, row.State)
 	}
@@ -204,43 +192,43 @@ func (a *API) cancelCapacityReservation(c *action.Call, in *gen.CancelCapacityRe
 	return &gen.CancelCapacityReservationResult{Return: new(true)}, lifecycle.EndReservation(c.Tx, row.ID, model.ReservationCancelled)
 }
 
-var capacityReservations = &listing[*model.CapacityReservation]{
-	action: "DescribeCapacityReservations",
-	kind:   capacityKind,
-	rows:   ownedRows(store.CapacityReservations),
-	get:    ownedByID(store.CapacityReservations),
-	id:     func(r *model.CapacityReservation) string { return r.ID },
-	filters: wire.FilterTable[*model.CapacityReservation]{
+var capacityReservations = &resource.Listing[*model.CapacityReservation]{
+	Action: "DescribeCapacityReservations",
+	Kind:   resource.CapacityReservationKind,
+	Rows:   resource.OwnedRows(store.CapacityReservations),
+	Get:    resource.OwnedByID(store.CapacityReservations),
+	ID:     func(r *model.CapacityReservation) string { return r.ID },
+	Filters: wire.FilterTable[*model.CapacityReservation]{
 		Tags: func(r *model.CapacityReservation) map[string]string { return r.Tags },
 		Fields: map[string]func(*model.CapacityReservation) []string{
-			"availability-zone":       func(r *model.CapacityReservation) []string { return stringValue(r.Zone) },
-			"end-date":                func(r *model.CapacityReservation) []string { return timeStr(endOf(r)) },
-			"end-date-type":           func(r *model.CapacityReservation) []string { return stringValue(endType(r)) },
-			"instance-match-criteria": func(r *model.CapacityReservation) []string { return stringValue(r.Match) },
-			"instance-platform":       func(r *model.CapacityReservation) []string { return stringValue(r.Platform) },
-			"instance-type":           func(r *model.CapacityReservation) []string { return stringValue(r.InstanceType) },
-			"outpost-arn":             noValue[*model.CapacityReservation],
-			"owner-id":                func(r *model.CapacityReservation) []string { return stringValue(r.Account) },
-			"placement-group-arn":     noValue[*model.CapacityReservation],
-			"start-date":              func(r *model.CapacityReservation) []string { return timeStr(r.Created) },
-			"state":                   func(r *model.CapacityReservation) []string { return stringValue(r.State) },
-			"tenancy":                 func(r *model.CapacityReservation) []string { return stringValue(r.Tenancy) },
+			"availability-zone":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Zone) },
+			"end-date":                func(r *model.CapacityReservation) []string { return resource.TimeValue(endOf(r)) },
+			"end-date-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(endType(r)) },
+			"instance-match-criteria": func(r *model.CapacityReservation) []string { return resource.StringValue(r.Match) },
+			"instance-platform":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Platform) },
+			"instance-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(r.InstanceType) },
+			"outpost-arn":             resource.NoValue[*model.CapacityReservation],
+			"owner-id":                func(r *model.CapacityReservation) []string { return resource.StringValue(r.Account) },
+			"placement-group-arn":     resource.NoValue[*model.CapacityReservation],
+			"start-date":              func(r *model.CapacityReservation) []string { return resource.TimeValue(r.Created) },
+			"state":                   func(r *model.CapacityReservation) []string { return resource.StringValue(r.State) },
+			"tenancy":                 func(r *model.CapacityReservation) []string { return resource.StringValue(r.Tenancy) },
 		},
 	},
-	limits: wire.PageLimits{Min: 1, Max: 1000},
+	Limits: wire.PageLimits{Min: 1, Max: 1000},
 }
 
 func (a *API) describeCapacityReservations(c *action.Call, in *gen.DescribeCapacityReservationsRequest) (*gen.DescribeCapacityReservationsResult, error) {
-	rows, next, err := capacityReservations.page(c, selection{in.CapacityReservationIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := capacityReservations.Page(c, resource.Selection{IDs: in.CapacityReservationIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeCapacityReservationsResult{CapacityReservations: described(rows, toCapacityReservation), NextToken: next}, nil
+	return &gen.DescribeCapacityReservationsResult{CapacityReservations: resource.Convert(rows, toCapacityReservation), NextToken: next}, nil
 }
 
 // getCapacityUsage says who uses a reservation: its owner alone, as none are shared.
 func (a *API) getCapacityUsage(c *action.Call, in *gen.GetCapacityReservationUsageRequest) (*gen.GetCapacityReservationUsageResult, error) {
-	row, err := require(c, capacityKind, store.CapacityReservations, *in.CapacityReservationId)
+	row, err := resource.Require(c, resource.CapacityReservationKind, store.CapacityReservations, *in.CapacityReservationId)
 	if err != nil {
 		return nil, err
 	}
@@ -274,10 +262,10 @@ func endOf(r *model.CapacityReservation) time.Time {
 
 func toCapacityReservation(r *model.CapacityReservation) *gen.CapacityReservation {
 	out := &gen.CapacityReservation{
-		CapacityReservationId: &r.ID, OwnerId: &r.Account, CapacityReservationArn: new(fmt.Sprintf("arn:aws:ec2:%s:%s:capacity-reservation/%s", r.Region, r.Account, r.ID)),
+		CapacityReservationId: &r.ID, OwnerId: &r.Account, CapacityReservationArn: new(r.ARNOf("ec2", "capacity-reservation/"+r.ID)),
 		AvailabilityZone: &r.Zone, AvailabilityZoneId: new(model.ZoneID(r.Zone)), InstanceType: &r.InstanceType, InstancePlatform: &r.Platform, Tenancy: &r.Tenancy,
 		TotalInstanceCount: new(int64(r.Total)), AvailableInstanceCount: new(int64(r.Available())), EbsOptimized: &r.EBSOptimized, EphemeralStorage: &r.Ephemeral,
-		State: &r.State, StartDate: &r.Created, CreateDate: &r.Created, EndDateType: new(endType(r)), InstanceMatchCriteria: &r.Match, Tags: tagsOrEmpty(r.Tags),
+		State: &r.State, StartDate: &r.Created, CreateDate: &r.Created, EndDateType: new(endType(r)), InstanceMatchCriteria: &r.Match, Tags: resource.TagsOrEmpty(r.Tags),
 		ReservationType: new("default"),
 	}
 	if end := endOf(r); !end.IsZero() {
@@ -336,9 +324,9 @@ func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, r *
 		}
 		add(row)
 		r.SlotsOnly = true
-	case p.Preference == "none" || p.Tenancy == tenancyHost:
+	case p.Preference == "none" || p.Tenancy == resource.TenancyHost:
 	default:
-		for row := range ownedRows(store.CapacityReservations)(c) {
+		for row := range resource.OwnedRows(store.CapacityReservations)(c) {
 			if row.Match == matchOpen && fits(row) {
 				add(row)
 			}

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -61,7 +62,7 @@ func (a *API) modifyCPUOptions(c *action.Call, in *gen.ModifyInstanceCpuOptionsR
 	case i.state != model.StateStopped:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
 	}
-	if err := notHibernated(c, i.ID); err != nil {
+	if err := resource.CheckNotHibernated(c, i.ID); err != nil {
 		return nil, err
 	}
 	t, err := a.instanceType(&i.Type)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -41,7 +42,7 @@ func (a *API) registerEncryption(r *wire.Registry[*action.Call]) {
 
 func (a *API) modifyDefaultKey(c *action.Call, in *gen.ModifyEbsDefaultKmsKeyIdRequest) (*gen.ModifyEbsDefaultKmsKeyIdResult, error) {
 	if in.KmsKeyId == nil {
-		return nil, missing("kmsKeyId")
+		return nil, resource.MissingParameter("kmsKeyId")
 	}
 	arn := ""
 	if *in.KmsKeyId != envelope.EBSAlias {

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 )
 
 // TestEveryFilterWithBoto3 asks with Amazon's own client by every filter that a Describe of
 // the network has, with a value that one resource has and with one that none has. A filter
 // that the script has no value for fails it.
 func TestEveryFilterWithBoto3(t *testing.T) {
-	names, err := json.Marshal(ec2.NetworkFilters())
+	names, err := json.Marshal(vpc.FilterNames())
 	if err != nil {
 		t.Fatal(err)
 	}

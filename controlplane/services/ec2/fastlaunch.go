@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -24,7 +25,9 @@ const fastLaunchType = "t3.micro"
 
 func (a *API) registerFastLaunch(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "EnableFastLaunch", Mutates: true, Resource: "image"}, a.enableFastLaunch)
-	wire.Check(r, "EnableFastLaunch", func(in *gen.EnableFastLaunchRequest) error { return oneOf("resourceType", in.ResourceType, "snapshot") })
+	wire.Check(r, "EnableFastLaunch", func(in *gen.EnableFastLaunchRequest) error {
+		return resource.CheckOneOf("resourceType", in.ResourceType, "snapshot")
+	})
 	wire.Handle(r, wire.Spec{Name: "DisableFastLaunch", Mutates: true, Resource: "image"}, a.disableFastLaunch)
 	wire.Handle(r, wire.Spec{Name: "DescribeFastLaunchImages", Resource: "image"}, a.describeFastLaunches)
 }
@@ -62,7 +65,7 @@ func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) 
 		f.TargetCount = ptr.Or(s.TargetResourceCount, f.TargetCount)
 	}
 	switch old := fastLaunchOf(c, image.ID); {
-	case old == nil && len(slices.Collect(ownedRows(store.FastLaunches)(c))) >= maxFastLaunches:
+	case old == nil && len(slices.Collect(resource.OwnedRows(store.FastLaunches)(c))) >= maxFastLaunches:
 		return nil, apierr.New("ResourceLimitExceeded", "Fast launch is enabled for %d images, which is the limit. Disable it for one of them.", maxFastLaunches)
 	case old == nil:
 	case old.State != model.FastLaunchFailed && old.Type == f.Type && old.RootGiB == f.RootGiB: // the hosts keep what they have
@@ -126,13 +129,13 @@ func (a *API) disableFastLaunch(c *action.Call, in *gen.DisableFastLaunchRequest
 	return (*gen.DisableFastLaunchResult)(out), store.FastLaunches.Delete(c.Tx, f.ID)
 }
 
-var fastLaunches = listing[*model.FastLaunch]{
-	action: "DescribeFastLaunchImages", kind: imageKind, id: func(f *model.FastLaunch) string { return f.ID },
-	limits: wire.PageLimits{Min: 1, Max: 200}, rows: ownedRows(store.FastLaunches),
-	filters: wire.FilterTable[*model.FastLaunch]{Fields: map[string]func(*model.FastLaunch) []string{
-		"owner-id":      func(f *model.FastLaunch) []string { return stringValue(f.Account) },
-		"resource-type": always[*model.FastLaunch]("snapshot"),
-		"state":         func(f *model.FastLaunch) []string { return stringValue(f.State) },
+var fastLaunches = resource.Listing[*model.FastLaunch]{
+	Action: "DescribeFastLaunchImages", Kind: resource.ImageKind, ID: func(f *model.FastLaunch) string { return f.ID },
+	Limits: wire.PageLimits{Min: 1, Max: 200}, Rows: resource.OwnedRows(store.FastLaunches),
+	Filters: wire.FilterTable[*model.FastLaunch]{Fields: map[string]func(*model.FastLaunch) []string{
+		"owner-id":      func(f *model.FastLaunch) []string { return resource.StringValue(f.Account) },
+		"resource-type": resource.ConstantValue[*model.FastLaunch]("snapshot"),
+		"state":         func(f *model.FastLaunch) []string { return resource.StringValue(f.State) },
 	}},
 }
 
@@ -142,12 +145,12 @@ func (a *API) describeFastLaunches(c *action.Call, in *gen.DescribeFastLaunchIma
 			return nil, err
 		}
 	}
-	rows, next, err := fastLaunches.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := fastLaunches.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
 	rows = slices.DeleteFunc(rows, func(f *model.FastLaunch) bool { return len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, f.Image) })
-	return &gen.DescribeFastLaunchImagesResult{FastLaunchImages: described(rows, toFastLaunch), NextToken: next}, nil
+	return &gen.DescribeFastLaunchImagesResult{FastLaunchImages: resource.Convert(rows, toFastLaunch), NextToken: next}, nil
 }
 
 func toFastLaunch(f *model.FastLaunch) *gen.DescribeFastLaunchImagesSuccessItem {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,9 +23,9 @@ const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
 // fleetTags name the fleet of an instance, by whether that is a Spot fleet.
 var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
 
-var fleets = resource[model.Fleet, *model.Fleet]{
-	name: "fleet", kind: fleetKind, table: store.Fleets,
-	id: func(f *model.Fleet) string { return f.ID }, tags: func(f *model.Fleet) *model.Tags { return &f.Tags },
+var fleets = resource.Type[model.Fleet, *model.Fleet]{
+	Name: "fleet", Kind: resource.FleetKind, Table: store.Fleets,
+	ID: func(f *model.Fleet) string { return f.ID }, Tags: func(f *model.Fleet) *model.Tags { return &f.Tags },
 }
 
 func (a *API) registerFleets(r *wire.Registry[*action.Call]) {
@@ -69,15 +70,15 @@ func (a *API) setFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReques
 	if f.Request, err = json.Marshal(in); err != nil {
 		return apierr.New("InvalidParameterValue", "Weights and priorities must be finite.")
 	}
-	return cmp.Or(oneOf("type", in.Type, "maintain", "request", "instant"), oneOf("defaultTargetCapacityType", size.DefaultTargetCapacityType, "spot", "on-demand"),
-		oneOf("excessCapacityTerminationPolicy", in.ExcessCapacityTerminationPolicy, "termination", "no-termination"),
-		oneOf("allocationStrategy", onDemand.AllocationStrategy, "lowestPrice", "lowest-price", "prioritized"),
-		oneOf("allocationStrategy", spot.AllocationStrategy, "lowestPrice", "lowest-price", "diversified", "capacity-optimized", "capacity-optimized-prioritized", "price-capacity-optimized"))
+	return cmp.Or(resource.CheckOneOf("type", in.Type, "maintain", "request", "instant"), resource.CheckOneOf("defaultTargetCapacityType", size.DefaultTargetCapacityType, "spot", "on-demand"),
+		resource.CheckOneOf("excessCapacityTerminationPolicy", in.ExcessCapacityTerminationPolicy, "termination", "no-termination"),
+		resource.CheckOneOf("allocationStrategy", onDemand.AllocationStrategy, "lowestPrice", "lowest-price", "prioritized"),
+		resource.CheckOneOf("allocationStrategy", spot.AllocationStrategy, "lowestPrice", "lowest-price", "diversified", "capacity-optimized", "capacity-optimized-prioritized", "price-capacity-optimized"))
 }
 
 func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen.CreateFleetResult, error) {
 	in := new(*request)
-	tags, err := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface")
 	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags["fleet"]}
 	if err := cmp.Or(err, a.setFleet(c, f, in)); err != nil {
 		return nil, err
@@ -111,10 +112,10 @@ func fleetInstances(f *model.Fleet, in *gen.CreateFleetRequest) []*gen.CreateFle
 
 // getFleet returns a copy of one of the caller's.
 func getFleet(c *action.Call, id string) (*model.Fleet, error) {
-	if f, ok := ownedByID(store.Fleets)(c, id); ok {
+	if f, ok := resource.OwnedByID(store.Fleets)(c, id); ok {
 		return new(*f), nil
 	}
-	return nil, cmp.Or(fleetKind.check(id), fleetKind.missing(id))
+	return nil, cmp.Or(resource.FleetKind.Check(id), resource.FleetKind.NotFound(id))
 }
 
 func (a *API) modifyFleet(c *action.Call, in *gen.ModifyFleetRequest) (*gen.ModifyFleetResult, error) {
@@ -170,7 +171,7 @@ func fleetState(r store.Reader, f *model.Fleet) string {
 
 func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
 	out, in, members := unpacked[gen.FleetData](f.Request), requestOf(f), living(r, f)
-	out.FleetId, out.CreateTime, out.FleetState, out.Tags = &f.ID, &f.Created, new(fleetState(r, f)), tagsOrEmpty(f.Tags)
+	out.FleetId, out.CreateTime, out.FleetState, out.Tags = &f.ID, &f.Created, new(fleetState(r, f)), resource.TagsOrEmpty(f.Tags)
 	out.FulfilledOnDemandCapacity, out.FulfilledCapacity = new(units(members, false)), new(units(members, false)+units(members, true))
 	switch {
 	case units(f.Members, false) >= fleetTarget(in, false) && units(f.Members, true) >= fleetTarget(in, true):
@@ -188,20 +189,22 @@ func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
 
 // describeFleets shows instant fleets only to who names them.
 func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.DescribeFleetsResult, error) {
-	list := fleets.listing("DescribeFleets", wire.FilterTable[*model.Fleet]{Tags: func(f *model.Fleet) map[string]string { return f.Tags }, Fields: map[string]func(*model.Fleet) []string{
-		"fleet-state":     func(f *model.Fleet) []string { return stringValue(fleetState(c, f)) },
-		"activity-status": func(f *model.Fleet) []string { return stringValue(*toFleet(c, f).ActivityStatus) },
+	list := fleets.Listing("DescribeFleets", wire.FilterTable[*model.Fleet]{Tags: func(f *model.Fleet) map[string]string { return f.Tags }, Fields: map[string]func(*model.Fleet) []string{
+		"fleet-state":     func(f *model.Fleet) []string { return resource.StringValue(fleetState(c, f)) },
+		"activity-status": func(f *model.Fleet) []string { return resource.StringValue(*toFleet(c, f).ActivityStatus) },
 		"excess-capacity-termination-policy": func(f *model.Fleet) []string {
-			return boolStr(*requestOf(f).ExcessCapacityTerminationPolicy == "termination")
+			return resource.BoolValue(*requestOf(f).ExcessCapacityTerminationPolicy == "termination")
 		},
-		"replace-unhealthy-instances": func(f *model.Fleet) []string { return boolStr(ptr.Val(requestOf(f).ReplaceUnhealthyInstances)) },
-		"type":                        func(f *model.Fleet) []string { return stringValue(*requestOf(f).Type) },
+		"replace-unhealthy-instances": func(f *model.Fleet) []string {
+			return resource.BoolValue(ptr.Val(requestOf(f).ReplaceUnhealthyInstances))
+		},
+		"type": func(f *model.Fleet) []string { return resource.StringValue(*requestOf(f).Type) },
 	}}, wire.PageLimits{Min: 1, Max: 1000})
-	list.from, list.rows = nil, func(c *action.Call) iter.Seq[*model.Fleet] {
-		return slices.Values(slices.DeleteFunc(slices.Collect(ownedRows(store.Fleets)(c)), func(f *model.Fleet) bool { return *requestOf(f).Type == "instant" }))
+	list.From, list.Rows = nil, func(c *action.Call) iter.Seq[*model.Fleet] {
+		return slices.Values(slices.DeleteFunc(slices.Collect(resource.OwnedRows(store.Fleets)(c)), func(f *model.Fleet) bool { return *requestOf(f).Type == "instant" }))
 	}
-	rows, next, err := list.page(c, selection{in.FleetIds, in.Filters, in.MaxResults, in.NextToken})
-	return &gen.DescribeFleetsResult{Fleets: described(rows, func(f *model.Fleet) *gen.FleetData { return toFleet(c, f) }), NextToken: next}, err
+	rows, next, err := list.Page(c, resource.Selection{IDs: in.FleetIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	return &gen.DescribeFleetsResult{Fleets: resource.Convert(rows, func(f *model.Fleet) *gen.FleetData { return toFleet(c, f) }), NextToken: next}, err
 }
 
 func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesRequest) (*gen.DescribeFleetInstancesResult, error) {
@@ -209,18 +212,18 @@ func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesReques
 	if err != nil {
 		return nil, err
 	}
-	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, selection{nil, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, resource.Selection{IDs: nil, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	return &gen.DescribeFleetInstancesResult{FleetId: &f.ID, NextToken: next, ActiveInstances: rows}, err
 }
 
-func activeInstances(c *action.Call, name string, f *model.Fleet, which selection) ([]*gen.ActiveInstance, *string, error) {
+func activeInstances(c *action.Call, name string, f *model.Fleet, which resource.Selection) ([]*gen.ActiveInstance, *string, error) {
 	type member = model.FleetMember
 	members := slices.SortedFunc(slices.Values(living(c, f)), func(a, b member) int { return cmp.Compare(a.Instance, b.Instance) })
-	rows, next, err := (&listing[member]{
-		action: name, rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, id: func(m member) string { return m.Instance }, limits: wire.PageLimits{Min: 1, Max: 1000},
-		filters: wire.FilterTable[member]{Fields: map[string]func(member) []string{"instance-type": func(m member) []string { return stringValue(m.Type) }}},
-	}).page(c, which)
-	return described(rows, func(m member) *gen.ActiveInstance {
+	rows, next, err := (&resource.Listing[member]{
+		Action: name, Rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, ID: func(m member) string { return m.Instance }, Limits: wire.PageLimits{Min: 1, Max: 1000},
+		Filters: wire.FilterTable[member]{Fields: map[string]func(member) []string{"instance-type": func(m member) []string { return resource.StringValue(m.Type) }}},
+	}).Page(c, which)
+	return resource.Convert(rows, func(m member) *gen.ActiveInstance {
 		out := &gen.ActiveInstance{InstanceId: &m.Instance, InstanceType: &m.Type}
 		if m.Spot {
 			out.SpotInstanceRequestId = &store.Instances.Get(c, m.Instance).Spot.Request

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -126,7 +127,7 @@ func living(r store.Reader, f *model.Fleet) []model.FleetMember {
 // fillFleet launches what a fleet lacks, each time by its best option that has not been refused. It returns the refusals.
 func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) ([]*gen.CreateFleetError, error) {
 	refusals, options := []*gen.CreateFleetError{}, optionsOf(f, in)
-	tags, _ := parseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
+	tags, _ := resource.ParseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
 	f.Failure = model.Reason{}
 	for _, spot := range []bool{false, true} {
 		if units(f.Members, spot) >= fleetTarget(in, spot) {

@@ -50,12 +50,3 @@ func settledGuest(c *action.Call, i *model.Instance) bool {
 		return n != nil && (n.Arriving || n.Leaving != model.LeaveNot)
 	})
 }
-
-// notHibernated refuses a change to the machine that a saved guest expects to wake up in. New devices are no such change:
-// they are plugged in then.
-func notHibernated(c *action.Call, instance string) error {
-	if i := store.Instances.Get(c, instance); i != nil && i.Hibernated() {
-		return apierr.New("IncorrectInstanceState", "The instance '%s' is hibernated. Start it first, or give up its memory by StopInstances with Force.", instance)
-	}
-	return nil
-}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -40,7 +41,7 @@ func checkAllocateHosts(in *gen.AllocateHostsRequest) error {
 	case in.InstanceType != nil && in.InstanceFamily != nil:
 		return typeOrFamily()
 	case in.InstanceType == nil && in.InstanceFamily == nil:
-		return missing("InstanceType")
+		return resource.MissingParameter("InstanceType")
 	case n < 1 || n > maxLaunch:
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter quantity is invalid. Expecting 1 to %d.", n, maxLaunch)
 	case in.OutpostArn != nil || len(in.AssetIds) > 0:
@@ -75,15 +76,15 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "dedicated-host")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "dedicated-host")
 	if err != nil {
 		return nil, err
 	}
-	if _, err := a.zoneOf(c, *in.AvailabilityZone, ""); err != nil {
+	if _, err := a.cloud.ZoneName(c, *in.AvailabilityZone, ""); err != nil {
 		return nil, err
 	}
 	n := int(ptr.Or(in.Quantity, 1))
-	if err := a.within(c, quotaHosts, count(ownedRows(store.DedicatedHosts)(c), func(d *model.DedicatedHost) bool { return d.Released.IsZero() }), n); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaHosts, resource.Count(resource.OwnedRows(store.DedicatedHosts)(c), func(d *model.DedicatedHost) bool { return d.Released.IsZero() }), n); err != nil {
 		return nil, err
 	}
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), scheduler.Request{
@@ -144,7 +145,7 @@ func boots(r store.Reader, d *model.DedicatedHost) iter.Seq[*model.Boot] {
 func each(c *action.Call, hostIDs []string, do func(*model.DedicatedHost) error) (done []string, failed []*gen.UnsuccessfulItem, err error) {
 	done, failed = []string{}, []*gen.UnsuccessfulItem{}
 	for _, id := range hostIDs {
-		d, err := require(c, dedicatedHostKind, store.DedicatedHosts, id)
+		d, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, id)
 		if err == nil {
 			err = do(d)
 		}
@@ -215,7 +216,7 @@ func supports(d *model.DedicatedHost, t *InstanceType) bool {
 // hostsFor returns the hosts on which an instance with the tenancy host may be.
 func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []string {
 	out := []string{}
-	for d := range ownedRows(store.DedicatedHosts)(c) {
+	for d := range resource.OwnedRows(store.DedicatedHosts)(c) {
 		named := p.HostID == d.ID
 		if named || p.HostID == "" && d.AutoPlacement == "on" {
 			if supports(d, instanceType) && hostState(c, d) == "available" {
@@ -226,39 +227,47 @@ func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []s
 	return out
 }
 
-var dedicatedHosts = &listing[rowWithReader[*model.DedicatedHost]]{
-	action: "DescribeHosts",
-	kind:   dedicatedHostKind,
-	rows:   rowsWithReader(store.DedicatedHosts),
-	get:    rowWithReaderByID(store.DedicatedHosts),
-	id:     func(d rowWithReader[*model.DedicatedHost]) string { return d.row.ID },
-	filters: wire.FilterTable[rowWithReader[*model.DedicatedHost]]{
-		Tags: func(d rowWithReader[*model.DedicatedHost]) map[string]string { return d.row.Tags },
-		Fields: map[string]func(rowWithReader[*model.DedicatedHost]) []string{
-			"auto-placement":      func(d rowWithReader[*model.DedicatedHost]) []string { return stringValue(d.row.AutoPlacement) },
-			"availability-zone":   func(d rowWithReader[*model.DedicatedHost]) []string { return stringValue(d.row.Zone) },
-			"client-token":        func(d rowWithReader[*model.DedicatedHost]) []string { return stringValue(d.row.ClientToken) },
-			"host-reservation-id": noValue[rowWithReader[*model.DedicatedHost]],
-			"instance-type":       func(d rowWithReader[*model.DedicatedHost]) []string { return stringValue(d.row.InstanceType) },
-			"state":               func(d rowWithReader[*model.DedicatedHost]) []string { return stringValue(hostState(d.r, d.row)) },
+var dedicatedHosts = &resource.Listing[resource.RowWithReader[*model.DedicatedHost]]{
+	Action: "DescribeHosts",
+	Kind:   resource.DedicatedHostKind,
+	Rows:   resource.RowsWithReader(store.DedicatedHosts),
+	Get:    resource.RowWithReaderByID(store.DedicatedHosts),
+	ID:     func(d resource.RowWithReader[*model.DedicatedHost]) string { return d.Row.ID },
+	Filters: wire.FilterTable[resource.RowWithReader[*model.DedicatedHost]]{
+		Tags: func(d resource.RowWithReader[*model.DedicatedHost]) map[string]string { return d.Row.Tags },
+		Fields: map[string]func(resource.RowWithReader[*model.DedicatedHost]) []string{
+			"auto-placement": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
+				return resource.StringValue(d.Row.AutoPlacement)
+			},
+			"availability-zone": func(d resource.RowWithReader[*model.DedicatedHost]) []string { return resource.StringValue(d.Row.Zone) },
+			"client-token": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
+				return resource.StringValue(d.Row.ClientToken)
+			},
+			"host-reservation-id": resource.NoValue[resource.RowWithReader[*model.DedicatedHost]],
+			"instance-type": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
+				return resource.StringValue(d.Row.InstanceType)
+			},
+			"state": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
+				return resource.StringValue(hostState(d.Reader, d.Row))
+			},
 		},
 	},
-	limits: wire.PageLimits{Min: 5, Max: 500, NotWithIDs: "hostIds"},
+	Limits: wire.PageLimits{Min: 5, Max: 500, NotWithIDs: "hostIds"},
 }
 
 func (a *API) describeHosts(c *action.Call, in *gen.DescribeHostsRequest) (*gen.DescribeHostsResult, error) {
-	rows, next, err := dedicatedHosts.page(c, selection{in.HostIds, in.Filter, in.MaxResults, in.NextToken})
+	rows, next, err := dedicatedHosts.Page(c, resource.Selection{IDs: in.HostIds, Filters: in.Filter, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeHostsResult{Hosts: described(rows, func(d rowWithReader[*model.DedicatedHost]) *gen.Host { return a.toDedicatedHost(c, d.row) }), NextToken: next}, nil
+	return &gen.DescribeHostsResult{Hosts: resource.Convert(rows, func(d resource.RowWithReader[*model.DedicatedHost]) *gen.Host { return a.toDedicatedHost(c, d.Row) }), NextToken: next}, nil
 }
 
 func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host {
 	out := &gen.Host{
 		HostId: &d.ID, OwnerId: &d.Account, AvailabilityZone: &d.Zone, AvailabilityZoneId: new(model.ZoneID(d.Zone)), AutoPlacement: &d.AutoPlacement,
 		HostRecovery: &d.HostRecovery, HostMaintenance: &d.Maintenance, ClientToken: ptr.NonZero(d.ClientToken), State: new(hostState(c, d)),
-		AllocationTime: &d.Allocated, Tags: tagsOrEmpty(d.Tags), Instances: []*gen.HostInstance{}, MemberOfServiceLinkedResourceGroup: new(false),
+		AllocationTime: &d.Allocated, Tags: resource.TagsOrEmpty(d.Tags), Instances: []*gen.HostInstance{}, MemberOfServiceLinkedResourceGroup: new(false),
 		AllowsMultipleInstanceTypes: new("off"), HostProperties: &gen.HostProperties{InstanceType: ptr.NonZero(d.InstanceType), InstanceFamily: ptr.NonZero(d.InstanceFamily)},
 	}
 	if d.InstanceFamily != "" {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -124,7 +125,7 @@ func noImage(missing ...string) error {
 // getImage returns an image that the caller may see.
 func getImage(c *action.Call, id string) (*model.Image, error) {
 	if !ids.Valid(ids.Image, id) {
-		return nil, imageKind.check(id)
+		return nil, resource.ImageKind.Check(id)
 	}
 	i := store.Images.Get(c.Tx, id)
 	switch {
@@ -150,44 +151,44 @@ func sizeGiB(i *model.Image) int { return int((i.VirtualBytes + 1<<30 - 1) >> 30
 
 var imageFilters = wire.FilterTable[*imageRow]{
 	Fields: map[string]func(*imageRow) []string{
-		"architecture": func(i *imageRow) []string { return stringValue(i.Arch) },
-		"block-device-mapping.delete-on-termination": ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return boolStr(*e.DeleteOnTermination) }),
-		"block-device-mapping.device-name":           ofMappings(func(_ *gen.EbsBlockDevice, device string) []string { return stringValue(device) }),
-		"block-device-mapping.encrypted":             ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return boolStr(*e.Encrypted) }),
-		"block-device-mapping.snapshot-id":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return stringValue(ptr.Val(e.SnapshotId)) }),
-		"block-device-mapping.volume-size":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return intStr(*e.VolumeSize) }),
-		"block-device-mapping.volume-type":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return stringValue(*e.VolumeType) }),
-		"boot-mode":                                  func(i *imageRow) []string { return stringValue(i.BootMode) },
-		"creation-date":                              func(i *imageRow) []string { return stringValue(creationDate(i.Created)) },
-		"description":                                func(i *imageRow) []string { return stringValue(i.Description) },
-		"ena-support":                                func(i *imageRow) []string { return boolStr(i.ENASupport) },
-		"free-tier-eligible":                         func(*imageRow) []string { return boolStr(false) },
-		"hypervisor":                                 func(*imageRow) []string { return stringValue("xen") },
-		"image-allowed":                              func(i *imageRow) []string { return boolStr(ptr.Or(i.allowed, true)) },
-		"image-id":                                   func(i *imageRow) []string { return stringValue(i.ID) },
-		"image-type":                                 func(*imageRow) []string { return stringValue("machine") },
-		"imds-support":                               func(i *imageRow) []string { return stringValue(i.IMDSSupport) },
-		"is-public":                                  func(i *imageRow) []string { return boolStr(i.Public) },
-		"kernel-id":                                  noValue[*imageRow],
-		"manifest-location":                          func(i *imageRow) []string { return stringValue(i.Account + "/" + i.Name) },
-		"name":                                       func(i *imageRow) []string { return stringValue(i.Name) },
-		"owner-alias":                                noValue[*imageRow],
-		"owner-id":                                   func(i *imageRow) []string { return stringValue(i.Account) },
-		"platform":                                   noValue[*imageRow],
-		"product-code":                               noValue[*imageRow],
-		"product-code.type":                          noValue[*imageRow],
-		"ramdisk-id":                                 noValue[*imageRow],
-		"root-device-name":                           func(i *imageRow) []string { return stringValue(i.RootDevice) },
-		"root-device-type":                           func(*imageRow) []string { return stringValue("ebs") },
-		"source-image-id":                            func(i *imageRow) []string { return stringValue(i.OfImage) },
-		"source-image-region":                        func(i *imageRow) []string { return stringValue(i.OfRegion) },
-		"source-instance-id":                         func(i *imageRow) []string { return stringValue(i.OfInstance) },
-		"sriov-net-support":                          noValue[*imageRow],
-		"state":                                      func(i *imageRow) []string { return stringValue(i.State) },
-		"state-reason-code":                          noValue[*imageRow],
-		"state-reason-message":                       noValue[*imageRow],
-		"tpm-support":                                func(i *imageRow) []string { return stringValue(i.TPM) },
-		"virtualization-type":                        func(*imageRow) []string { return stringValue("hvm") },
+		"architecture": func(i *imageRow) []string { return resource.StringValue(i.Arch) },
+		"block-device-mapping.delete-on-termination": ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return resource.BoolValue(*e.DeleteOnTermination) }),
+		"block-device-mapping.device-name":           ofMappings(func(_ *gen.EbsBlockDevice, device string) []string { return resource.StringValue(device) }),
+		"block-device-mapping.encrypted":             ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return resource.BoolValue(*e.Encrypted) }),
+		"block-device-mapping.snapshot-id":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return resource.StringValue(ptr.Val(e.SnapshotId)) }),
+		"block-device-mapping.volume-size":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return resource.IntValue(*e.VolumeSize) }),
+		"block-device-mapping.volume-type":           ofMappings(func(e *gen.EbsBlockDevice, _ string) []string { return resource.StringValue(*e.VolumeType) }),
+		"boot-mode":                                  func(i *imageRow) []string { return resource.StringValue(i.BootMode) },
+		"creation-date":                              func(i *imageRow) []string { return resource.StringValue(creationDate(i.Created)) },
+		"description":                                func(i *imageRow) []string { return resource.StringValue(i.Description) },
+		"ena-support":                                func(i *imageRow) []string { return resource.BoolValue(i.ENASupport) },
+		"free-tier-eligible":                         func(*imageRow) []string { return resource.BoolValue(false) },
+		"hypervisor":                                 func(*imageRow) []string { return resource.StringValue("xen") },
+		"image-allowed":                              func(i *imageRow) []string { return resource.BoolValue(ptr.Or(i.allowed, true)) },
+		"image-id":                                   func(i *imageRow) []string { return resource.StringValue(i.ID) },
+		"image-type":                                 func(*imageRow) []string { return resource.StringValue("machine") },
+		"imds-support":                               func(i *imageRow) []string { return resource.StringValue(i.IMDSSupport) },
+		"is-public":                                  func(i *imageRow) []string { return resource.BoolValue(i.Public) },
+		"kernel-id":                                  resource.NoValue[*imageRow],
+		"manifest-location":                          func(i *imageRow) []string { return resource.StringValue(i.Account + "/" + i.Name) },
+		"name":                                       func(i *imageRow) []string { return resource.StringValue(i.Name) },
+		"owner-alias":                                resource.NoValue[*imageRow],
+		"owner-id":                                   func(i *imageRow) []string { return resource.StringValue(i.Account) },
+		"platform":                                   resource.NoValue[*imageRow],
+		"product-code":                               resource.NoValue[*imageRow],
+		"product-code.type":                          resource.NoValue[*imageRow],
+		"ramdisk-id":                                 resource.NoValue[*imageRow],
+		"root-device-name":                           func(i *imageRow) []string { return resource.StringValue(i.RootDevice) },
+		"root-device-type":                           func(*imageRow) []string { return resource.StringValue("ebs") },
+		"source-image-id":                            func(i *imageRow) []string { return resource.StringValue(i.OfImage) },
+		"source-image-region":                        func(i *imageRow) []string { return resource.StringValue(i.OfRegion) },
+		"source-instance-id":                         func(i *imageRow) []string { return resource.StringValue(i.OfInstance) },
+		"sriov-net-support":                          resource.NoValue[*imageRow],
+		"state":                                      func(i *imageRow) []string { return resource.StringValue(i.State) },
+		"state-reason-code":                          resource.NoValue[*imageRow],
+		"state-reason-message":                       resource.NoValue[*imageRow],
+		"tpm-support":                                func(i *imageRow) []string { return resource.StringValue(i.TPM) },
+		"virtualization-type":                        func(*imageRow) []string { return resource.StringValue("hvm") },
 	},
 	Tags: func(i *imageRow) map[string]string { return i.tags() },
 }
@@ -236,10 +237,10 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 	if unknown != nil {
 		return nil, noImage(unknown...)
 	}
-	l := listing[*imageRow]{
-		action: "DescribeImages", kind: imageKind, id: func(i *imageRow) string { return i.ID },
-		filters: imageFilters, limits: wire.PageLimits{Min: 1, Max: 1000},
-		rows: func(c *action.Call) iter.Seq[*imageRow] {
+	l := resource.Listing[*imageRow]{
+		Action: "DescribeImages", Kind: resource.ImageKind, ID: func(i *imageRow) string { return i.ID },
+		Filters: imageFilters, Limits: wire.PageLimits{Min: 1, Max: 1000},
+		Rows: func(c *action.Call) iter.Seq[*imageRow] {
 			return func(yield func(*imageRow) bool) {
 				for i := range imagesOf(c) {
 					if len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, i.ID) {
@@ -255,7 +256,7 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 			}
 		},
 	}
-	rows, next, err := l.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
@@ -323,7 +324,7 @@ func toImage(i *imageRow) *gen.Image {
 		ImageType: new("machine"), Public: &i.Public, OwnerId: &i.Account, PlatformDetails: new("Linux/UNIX"), UsageOperation: new("RunInstances"),
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
-		BootMode: ptr.NonZero(i.BootMode), Tags: toTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
+		BootMode: ptr.NonZero(i.BootMode), Tags: resource.ToTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
 		ImageAllowed: i.allowed, SourceImageId: ptr.NonZero(i.OfImage), SourceImageRegion: ptr.NonZero(i.OfRegion), SourceInstanceId: ptr.NonZero(i.OfInstance),
 	}
 	if i.Description != "" {

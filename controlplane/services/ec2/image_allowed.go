@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -23,7 +24,7 @@ func (a *API) registerAllowedImages(r *wire.Registry[*action.Call]) {
 			changeAllowedImages(c, func(s *model.AllowedImages) { s.State = *in.AllowedImagesSettingsState })
 	})
 	wire.Check(r, "EnableAllowedImagesSettings", func(in *gen.EnableAllowedImagesSettingsRequest) error {
-		return oneOf("allowedImagesSettingsState", in.AllowedImagesSettingsState, "enabled", "audit-mode")
+		return resource.CheckOneOf("allowedImagesSettingsState", in.AllowedImagesSettingsState, "enabled", "audit-mode")
 	})
 	wire.Handle(r, spec("DisableAllowedImagesSettings"), func(c *action.Call, _ *gen.DisableAllowedImagesSettingsRequest) (*gen.DisableAllowedImagesSettingsResult, error) {
 		return &gen.DisableAllowedImagesSettingsResult{AllowedImagesSettingsState: new("disabled")}, changeAllowedImages(c, func(s *model.AllowedImages) { s.State = "" })
@@ -94,7 +95,7 @@ func getAllowedImages(c *action.Call, _ *gen.GetAllowedImagesSettingsRequest) (*
 	settings := allowedImages(c)
 	return &gen.GetAllowedImagesSettingsResult{
 		State: new(cmp.Or(settings.State, "disabled")), ManagedBy: new("account"),
-		ImageCriteria: described(settings.Criteria, func(k model.ImageCriterion) *gen.ImageCriterion {
+		ImageCriteria: resource.Convert(settings.Criteria, func(k model.ImageCriterion) *gen.ImageCriterion {
 			out := &gen.ImageCriterion{ImageProviders: k.Providers, ImageNames: k.Names}
 			if k.MaxAge >= 0 {
 				out.CreationDateCondition = &gen.CreationDateCondition{MaximumDaysSinceCreated: &k.MaxAge}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -26,7 +27,7 @@ func checkCopyImage(in *gen.CopyImageRequest) error {
 	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
 	return err
 }
 
@@ -36,11 +37,11 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	if err := checkCopyImage(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
 	if err != nil {
 		return nil, err
 	}
-	if err := imageKind.check(ptr.Val(in.SourceImageId)); err != nil {
+	if err := resource.ImageKind.Check(ptr.Val(in.SourceImageId)); err != nil {
 		return nil, err
 	}
 	of := store.Images.Get(c, *in.SourceImageId)

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -27,10 +28,10 @@ func (a *API) registerCreateImage(r *wire.Registry[*action.Call]) {
 
 func checkCreateImage(in *gen.CreateImageRequest) error {
 	if in.InstanceId == nil {
-		return missing("instanceId")
+		return resource.MissingParameter("instanceId")
 	}
 	if in.Name == nil {
-		return missing("name")
+		return resource.MissingParameter("name")
 	}
 	if err := checkImageName(*in.Name); err != nil {
 		return err
@@ -38,7 +39,7 @@ func checkCreateImage(in *gen.CreateImageRequest) error {
 	if err := checkMappings(in.BlockDeviceMappings); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
 	return err
 }
 
@@ -48,11 +49,11 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 	if err := checkCreateImage(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
 	if err != nil {
 		return nil, err
 	}
-	i, err := require(c, instanceKind, store.Instances, *in.InstanceId)
+	i, err := resource.Require(c, resource.InstanceKind, store.Instances, *in.InstanceId)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,18 +19,18 @@ import (
 func checkExportImage(in *gen.ExportImageRequest) error {
 	switch {
 	case in.ImageId == nil:
-		return missing("ImageId")
+		return resource.MissingParameter("ImageId")
 	case in.DiskImageFormat == nil:
-		return missing("DiskImageFormat")
+		return resource.MissingParameter("DiskImageFormat")
 	case in.S3ExportLocation == nil || ptr.Val(in.S3ExportLocation.S3Bucket) == "":
-		return missing("S3ExportLocation.S3Bucket")
+		return resource.MissingParameter("S3ExportLocation.S3Bucket")
 	case len(ptr.Val(in.S3ExportLocation.S3Prefix)) > 900: // a key has 1,024 bytes
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter S3Prefix is invalid. It is too long.", apierr.Clip(*in.S3ExportLocation.S3Prefix))
 	}
-	if err := cmp.Or(oneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
+	if err := cmp.Or(resource.CheckOneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "export-image-task")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "export-image-task")
 	return err
 }
 
@@ -38,7 +39,7 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 	if err := checkExportImage(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "export-image-task")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "export-image-task")
 	if err != nil {
 		return nil, err
 	}
@@ -82,17 +83,17 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 }
 
 func (a *API) describeExportImageTasks(c *action.Call, in *gen.DescribeExportImageTasksRequest) (*gen.DescribeExportImageTasksResult, error) {
-	rows, next, err := exportImageTasks.page(c, selection{in.ExportImageTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := exportImageTasks.Page(c, resource.Selection{IDs: in.ExportImageTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeExportImageTasksResult{ExportImageTasks: described(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, nil
+	return &gen.DescribeExportImageTasksResult{ExportImageTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, nil
 }
 
 func toExportImageTask(r store.Reader, t *model.ImageTask) *gen.ExportImageTask {
 	progress, message := taskProgress(r, t)
 	return &gen.ExportImageTask{
 		ExportImageTaskId: &t.ID, Description: &t.Description, ImageId: &t.Image, Progress: progress, Status: new(taskStatus(t)), StatusMessage: message,
-		S3ExportLocation: &gen.ExportTaskS3Location{S3Bucket: &t.Bucket, S3Prefix: &t.Prefix}, Tags: toTags(t.Tags),
+		S3ExportLocation: &gen.ExportTaskS3Location{S3Bucket: &t.Bucket, S3Prefix: &t.Prefix}, Tags: resource.ToTags(t.Tags),
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -34,11 +35,11 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 	case address != nil && in != nil:
 		return apierr.New("InvalidParameterCombination", "The parameters Url and UserBucket cannot be used together.")
 	case in != nil && (ptr.Val(in.S3Bucket) == "" || ptr.Val(in.S3Key) == ""):
-		return missing("UserBucket.S3Bucket and S3Key")
+		return resource.MissingParameter("UserBucket.S3Bucket and S3Key")
 	case in != nil:
 		return nil
 	case ptr.Val(address) == "":
-		return missing("Url or UserBucket")
+		return resource.MissingParameter("Url or UserBucket")
 	}
 	u, err := url.Parse(*address)
 	switch {
@@ -73,7 +74,7 @@ func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) 
 
 func checkImportSnapshot(in *gen.ImportSnapshotRequest) error {
 	if in.DiskContainer == nil {
-		return missing("DiskContainer")
+		return resource.MissingParameter("DiskContainer")
 	}
 	if err := checkDisk(in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket); err != nil {
 		return err
@@ -84,7 +85,7 @@ func checkImportSnapshot(in *gen.ImportSnapshotRequest) error {
 	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "import-snapshot-task")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "import-snapshot-task")
 	return err
 }
 
@@ -96,7 +97,7 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 	if err := a.moreImageTasks(c); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "import-snapshot-task")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "import-snapshot-task")
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +140,7 @@ func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.S
 func checkImportImage(in *gen.ImportImageRequest) error {
 	switch {
 	case len(in.DiskContainers) == 0:
-		return missing("DiskContainers")
+		return resource.MissingParameter("DiskContainers")
 	case len(in.DiskContainers) > maxContainer:
 		return apierr.New("InvalidParameterValue", "The request has %d DiskContainers. An image can have %d.", len(in.DiskContainers), maxContainer)
 	case len(in.LicenseSpecifications) > 0:
@@ -150,13 +151,13 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 	devices := map[string]bool{}
 	for i, d := range in.DiskContainers {
 		if d == nil {
-			return missing("DiskContainers")
+			return resource.MissingParameter("DiskContainers")
 		}
 		if d.SnapshotId != nil {
 			if d.Url != nil || d.UserBucket != nil {
 				return apierr.New("InvalidParameterCombination", "The parameter SnapshotId cannot be used with Url or UserBucket.")
 			}
-			if err := snapshotKind.check(*d.SnapshotId); err != nil {
+			if err := resource.SnapshotKind.Check(*d.SnapshotId); err != nil {
 				return err
 			}
 		} else if err := checkDisk(d.Format, d.Url, d.UserBucket); err != nil {
@@ -172,13 +173,13 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 		devices[device] = true
 	}
 	if err := cmp.Or(
-		oneOf("Architecture", in.Architecture, "x86_64", "arm64", "i386"), oneOf("Platform", in.Platform, "Linux", "Windows"),
-		oneOf("Hypervisor", in.Hypervisor, "xen"), oneOf("LicenseType", in.LicenseType, "AWS", "BYOL", "auto"),
+		resource.CheckOneOf("Architecture", in.Architecture, "x86_64", "arm64", "i386"), resource.CheckOneOf("Platform", in.Platform, "Linux", "Windows"),
+		resource.CheckOneOf("Hypervisor", in.Hypervisor, "xen"), resource.CheckOneOf("LicenseType", in.LicenseType, "AWS", "BYOL", "auto"),
 		checkBootMode(ptr.Val(in.BootMode), "", false), checkEncryption(in.Encrypted, in.KmsKeyId),
 	); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "import-image-task")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "import-image-task")
 	return err
 }
 
@@ -198,7 +199,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 	if err := a.moreImageTasks(c); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "import-image-task")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "import-image-task")
 	if err != nil {
 		return nil, err
 	}
@@ -250,19 +251,19 @@ func givenDisk(c *action.Call, id string) (model.TaskDisk, error) {
 }
 
 func (a *API) describeImportImageTasks(c *action.Call, in *gen.DescribeImportImageTasksRequest) (*gen.DescribeImportImageTasksResult, error) {
-	rows, next, err := importImageTasks.page(c, selection{in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := importImageTasks.Page(c, resource.Selection{IDs: in.ImportTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeImportImageTasksResult{ImportImageTasks: described(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, nil
+	return &gen.DescribeImportImageTasksResult{ImportImageTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, nil
 }
 
 func (a *API) describeImportSnapshotTasks(c *action.Call, in *gen.DescribeImportSnapshotTasksRequest) (*gen.DescribeImportSnapshotTasksResult, error) {
-	rows, next, err := importSnapshotTasks.page(c, selection{in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := importSnapshotTasks.Page(c, resource.Selection{IDs: in.ImportTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: described(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, nil
+	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, nil
 }
 
 func toUserBucket(d model.TaskDisk) *gen.UserBucketDetails {
@@ -299,14 +300,14 @@ func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapsho
 	if s != nil {
 		out.KmsKeyId = ptr.NonZero(s.KMSKey)
 	}
-	return &gen.ImportSnapshotTask{ImportTaskId: &t.ID, Description: &t.Description, SnapshotTaskDetail: out, Tags: toTags(t.Tags)}
+	return &gen.ImportSnapshotTask{ImportTaskId: &t.ID, Description: &t.Description, SnapshotTaskDetail: out, Tags: resource.ToTags(t.Tags)}
 }
 
 func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask {
 	progress, message := taskProgress(r, t)
 	out := &gen.ImportImageTask{
 		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: &t.Platform, ImageId: ptr.NonZero(t.Image), Encrypted: new(false),
-		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: ptr.NonZero(t.BootMode), Tags: toTags(t.Tags),
+		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: ptr.NonZero(t.BootMode), Tags: resource.ToTags(t.Tags),
 	}
 	for _, d := range t.Disks {
 		id, s := shownSnapshot(r, d)

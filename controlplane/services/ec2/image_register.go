@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,7 +22,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if err := refuseRegister(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "image", "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +81,7 @@ func refuseRegister(in *gen.RegisterImageRequest) error {
 	case len(in.BillingProducts) > 0:
 		return unsupported("Billing products are")
 	case ptr.Val(in.Name) == "":
-		return missing("Name")
+		return resource.MissingParameter("Name")
 	}
 	return nil
 }

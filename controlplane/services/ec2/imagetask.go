@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,18 +31,12 @@ func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Mutates: true, Resource: "export-image-task"}, a.cancelExportTask)
 }
 
-var (
-	importImageTaskKind    = idKind{ids.ImportImage, "InvalidConversionTaskId.Malformed", "InvalidConversionTaskId", "import image task", false}
-	importSnapshotTaskKind = idKind{ids.ImportSnapshot, "InvalidConversionTaskId.Malformed", "InvalidConversionTaskId", "import snapshot task", false}
-	exportImageTaskKind    = idKind{ids.ExportImage, "InvalidExportTaskID.Malformed", "InvalidExportTaskID.NotFound", "export image task", false}
-)
-
 // tasksOf yields the caller's tasks of a kind.
-func tasksOf(kind idKind) func(*action.Call) iter.Seq[*model.ImageTask] {
+func tasksOf(kind resource.IDKind) func(*action.Call) iter.Seq[*model.ImageTask] {
 	return func(c *action.Call) iter.Seq[*model.ImageTask] {
 		return func(yield func(*model.ImageTask) bool) {
-			for t := range ownedRows(store.ImageTasks)(c) {
-				if ids.Valid(kind.prefix, t.ID) && !yield(t) {
+			for t := range resource.OwnedRows(store.ImageTasks)(c) {
+				if ids.Valid(kind.Prefix, t.ID) && !yield(t) {
 					return
 				}
 			}
@@ -50,9 +45,9 @@ func tasksOf(kind idKind) func(*action.Call) iter.Seq[*model.ImageTask] {
 }
 
 // taggedTasks is how the tags of a kind of tasks are read and written.
-func taggedTasks(resourceType string, kind idKind) taggable {
-	t := taggedTable(resourceType, kind, store.ImageTasks, func(r *model.ImageTask) string { return r.ID }, func(r *model.ImageTask) *model.Tags { return &r.Tags })
-	t.all = func(c *action.Call) iter.Seq2[string, model.Tags] {
+func taggedTasks(resourceType string, kind resource.IDKind) resource.Taggable {
+	t := resource.TaggedTable(resourceType, kind, store.ImageTasks, func(r *model.ImageTask) string { return r.ID }, func(r *model.ImageTask) *model.Tags { return &r.Tags })
+	t.All = func(c *action.Call) iter.Seq2[string, model.Tags] {
 		return func(yield func(string, model.Tags) bool) {
 			for x := range tasksOf(kind)(c) {
 				if !yield(x.ID, x.Tags) {
@@ -64,21 +59,21 @@ func taggedTasks(resourceType string, kind idKind) taggable {
 	return t
 }
 
-func taskListing(action string, kind idKind) *listing[*model.ImageTask] {
-	return &listing[*model.ImageTask]{
-		action: action, kind: kind, rows: tasksOf(kind), get: ownedByID(store.ImageTasks),
-		id: func(t *model.ImageTask) string { return t.ID }, limits: wire.PageLimits{Min: 1, Max: 1000},
-		filters: wire.FilterTable[*model.ImageTask]{
+func taskListing(action string, kind resource.IDKind) *resource.Listing[*model.ImageTask] {
+	return &resource.Listing[*model.ImageTask]{
+		Action: action, Kind: kind, Rows: tasksOf(kind), Get: resource.OwnedByID(store.ImageTasks),
+		ID: func(t *model.ImageTask) string { return t.ID }, Limits: wire.PageLimits{Min: 1, Max: 1000},
+		Filters: wire.FilterTable[*model.ImageTask]{
 			Tags:   func(t *model.ImageTask) map[string]string { return t.Tags },
-			Fields: map[string]func(*model.ImageTask) []string{"task-state": func(t *model.ImageTask) []string { return stringValue(taskStatus(t)) }},
+			Fields: map[string]func(*model.ImageTask) []string{"task-state": func(t *model.ImageTask) []string { return resource.StringValue(taskStatus(t)) }},
 		},
 	}
 }
 
 var (
-	importImageTasks    = taskListing("DescribeImportImageTasks", importImageTaskKind)
-	importSnapshotTasks = taskListing("DescribeImportSnapshotTasks", importSnapshotTaskKind)
-	exportImageTasks    = taskListing("DescribeExportImageTasks", exportImageTaskKind)
+	importImageTasks    = taskListing("DescribeImportImageTasks", resource.ImportImageTaskKind)
+	importSnapshotTasks = taskListing("DescribeImportSnapshotTasks", resource.ImportSnapshotTaskKind)
+	exportImageTasks    = taskListing("DescribeExportImageTasks", resource.ExportImageTaskKind)
 )
 
 // taskStatus is a task's state as EC2 shows it: of the three kinds only imports of snapshots can be in error. The others that
@@ -118,12 +113,12 @@ func (a *API) moreImageTasks(c *action.Call) error {
 		return store.ErrUpgrading
 	}
 	active := func(t *model.ImageTask) bool { return t.State == model.TaskActive }
-	return a.within(c, quotaImageTasks, count(ownedRows(store.ImageTasks)(c), active), 1)
+	return a.cloud.CheckQuota(c, quotaImageTasks, resource.Count(resource.OwnedRows(store.ImageTasks)(c), active), 1)
 }
 
 // cancellable returns a task of the caller's that has not ended.
-func cancellable(c *action.Call, k idKind, id *string) (*model.ImageTask, error) {
-	t, err := require(c, k, store.ImageTasks, ptr.Val(id))
+func cancellable(c *action.Call, k resource.IDKind, id *string) (*model.ImageTask, error) {
+	t, err := resource.Require(c, k, store.ImageTasks, ptr.Val(id))
 	if err == nil && t.State != model.TaskActive {
 		return nil, apierr.New("IncorrectState", "The task '%s' is %s: only one that is active can be cancelled.", t.ID, taskStatus(t))
 	}
@@ -132,11 +127,11 @@ func cancellable(c *action.Call, k idKind, id *string) (*model.ImageTask, error)
 
 func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) (*gen.CancelImportTaskResult, error) {
 	if in.ImportTaskId == nil {
-		return nil, missing("ImportTaskId")
+		return nil, resource.MissingParameter("ImportTaskId")
 	}
-	kind := importImageTaskKind
+	kind := resource.ImportImageTaskKind
 	if ids.Valid(ids.ImportSnapshot, *in.ImportTaskId) {
-		kind = importSnapshotTaskKind
+		kind = resource.ImportSnapshotTaskKind
 	}
 	t, err := cancellable(c, kind, in.ImportTaskId)
 	if err != nil {
@@ -146,7 +141,7 @@ func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) 
 }
 
 func (a *API) cancelExportTask(c *action.Call, in *gen.CancelExportTaskRequest) (*gen.CancelExportTaskResult, error) {
-	t, err := cancellable(c, exportImageTaskKind, in.ExportTaskId)
+	t, err := cancellable(c, resource.ExportImageTaskKind, in.ExportTaskId)
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -79,7 +81,7 @@ func (i *instanceRow) volumes() iter.Seq[*model.Volume] {
 
 func instancesFrom(c *action.Call, id string) iter.Seq[*instanceRow] {
 	return func(yield func(*instanceRow) bool) {
-		for i := range ownedRowsFrom(store.Instances)(c, id) {
+		for i := range resource.OwnedRowsFrom(store.Instances)(c, id) {
 			if !yield(newInstanceRow(c, i)) {
 				return
 			}
@@ -87,26 +89,26 @@ func instancesFrom(c *action.Call, id string) iter.Seq[*instanceRow] {
 	}
 }
 
-var instanceListing = &listing[*instanceRow]{
-	action: "DescribeInstances",
-	kind:   instanceKind,
-	rows:   func(c *action.Call) iter.Seq[*instanceRow] { return instancesFrom(c, "") },
-	from:   instancesFrom,
-	get: func(c *action.Call, id string) (*instanceRow, bool) {
-		i, ok := ownedByID(store.Instances)(c, id)
+var instanceListing = &resource.Listing[*instanceRow]{
+	Action: "DescribeInstances",
+	Kind:   resource.InstanceKind,
+	Rows:   func(c *action.Call) iter.Seq[*instanceRow] { return instancesFrom(c, "") },
+	From:   instancesFrom,
+	Get: func(c *action.Call, id string) (*instanceRow, bool) {
+		i, ok := resource.OwnedByID(store.Instances)(c, id)
 		if !ok {
 			return nil, false
 		}
 		return newInstanceRow(c, i), true
 	},
-	id:      func(i *instanceRow) string { return i.ID },
-	filters: instanceFilters,
-	limits:  wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "instancesSet"},
+	ID:      func(i *instanceRow) string { return i.ID },
+	Filters: instanceFilters,
+	Limits:  wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "instancesSet"},
 }
 
 // getInstance returns the caller's instance.
 func getInstance(c *action.Call, id *string) (*instanceRow, error) {
-	rows, err := instanceListing.named(c, []string{ptr.Val(id)})
+	rows, err := instanceListing.ByIDs(c, []string{ptr.Val(id)})
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +116,7 @@ func getInstance(c *action.Call, id *string) (*instanceRow, error) {
 }
 
 func (a *API) describeInstances(c *action.Call, in *gen.DescribeInstancesRequest) (*gen.DescribeInstancesResult, error) {
-	rows, next, err := instanceListing.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := instanceListing.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
@@ -164,7 +166,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		StateTransitionReason: new(transition(i)), StateReason: stateReason(i), EbsOptimized: &i.EBSOptimized, EnaSupport: yes,
 		Hypervisor: hypervisorXen, VirtualizationType: virtualizationHVM, RootDeviceName: &i.RootDevice, RootDeviceType: rootDeviceEBS,
 		BlockDeviceMappings: []*gen.InstanceBlockDeviceMapping{}, NetworkInterfaces: []*gen.InstanceNetworkInterface{},
-		SecurityGroups: []*gen.GroupIdentifier{}, Tags: toTags(i.Tags), CpuOptions: a.cpuOptions(i),
+		SecurityGroups: []*gen.GroupIdentifier{}, Tags: resource.ToTags(i.Tags), CpuOptions: a.cpuOptions(i),
 		CapacityReservationSpecification: reservationSpec(i.Placement),
 		CapacityReservationId:            ptr.NonZero(inReservation(i)),
 		HibernationOptions:               hibernation[i.Hibernation],
@@ -190,7 +192,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 	out.IamInstanceProfile = toProfile(i.Instance)
 	out.PrivateDnsNameOptions = toPrivateNames(i)
 	for eni := range i.interfaces() {
-		shown := toInstanceInterface(i.r, eni)
+		shown := vpc.ToInstanceInterface(i.r, eni)
 		if len(out.NetworkInterfaces) == 0 {
 			out.PrivateIpAddress, out.PrivateDnsName = shown.PrivateIpAddress, new(instanceName(i))
 			out.SourceDestCheck, out.SecurityGroups = shown.SourceDestCheck, shown.Groups
@@ -223,7 +225,7 @@ func monitoringState(i *instanceRow) string {
 // bootMode is the image's: none if its row is gone.
 func bootMode(i *instanceRow) []string {
 	if img := store.Images.Get(i.r, i.ImageID); img != nil {
-		return stringValue(img.BootMode)
+		return resource.StringValue(img.BootMode)
 	}
 	return nil
 }
@@ -318,25 +320,25 @@ func (a *API) getConsoleScreenshot(c *action.Call, in *gen.GetConsoleScreenshotR
 }
 
 var creditFilters = wire.FilterTable[*instanceRow]{Fields: map[string]func(*instanceRow) []string{
-	"instance-id": func(i *instanceRow) []string { return stringValue(i.ID) },
+	"instance-id": func(i *instanceRow) []string { return resource.StringValue(i.ID) },
 }}
 
 // describeCredits shows the credit option of burstable instances: of the named ones, or
 // of those that differ from the usual.
 func (a *API) describeCredits(c *action.Call, in *gen.DescribeInstanceCreditSpecificationsRequest) (*gen.DescribeInstanceCreditSpecificationsResult, error) {
 	l := *instanceListing
-	l.action, l.filters, l.limits.NotWithIDs = "DescribeInstanceCreditSpecifications", creditFilters, "instanceIds"
-	l.from = nil
-	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
+	l.Action, l.Filters, l.Limits.NotWithIDs = "DescribeInstanceCreditSpecifications", creditFilters, "instanceIds"
+	l.From = nil
+	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
-			for i := range instanceListing.rows(c) {
+			for i := range instanceListing.Rows(c) {
 				if i.CreditSpec == creditUnlimited && i.state != model.StateTerminated && !yield(i) {
 					return
 				}
 			}
 		}
 	}
-	rows, next, err := l.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -62,7 +64,7 @@ func (a *API) describeInstanceAttribute(c *action.Call, in *gen.DescribeInstance
 	case "groupSet":
 		out.Groups = []*gen.GroupIdentifier{}
 		if eni := i.primary(); eni != nil {
-			out.Groups = groupIdentifiers(c, eni.Groups)
+			out.Groups = vpc.GroupIdentifiers(c, eni.Groups)
 		}
 	case "ebsOptimized":
 		out.EbsOptimized = flag(i.EBSOptimized)
@@ -180,7 +182,7 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		row("disableApiStop", false, func(i *model.Instance) { i.NoAPIStop = ptr.Val(v.Value) })
 	}
 	if v := in.InstanceInitiatedShutdownBehavior; v != nil {
-		if err := oneOf("instanceInitiatedShutdownBehavior", new(ptr.Val(v.Value)), "stop", "terminate"); err != nil {
+		if err := resource.CheckOneOf("instanceInitiatedShutdownBehavior", new(ptr.Val(v.Value)), "stop", "terminate"); err != nil {
 			return nil, err
 		}
 		row("instanceInitiatedShutdownBehavior", false, func(i *model.Instance) { i.ShutdownAction = *v.Value })
@@ -204,7 +206,7 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		row("enaSupport", true, func(*model.Instance) {})
 	}
 	if v := in.SriovNetSupport; v != nil {
-		if err := oneOf("sriovNetSupport", new(ptr.Val(v.Value)), "simple"); err != nil {
+		if err := resource.CheckOneOf("sriovNetSupport", new(ptr.Val(v.Value)), "simple"); err != nil {
 			return nil, err
 		}
 		row("sriovNetSupport", true, func(*model.Instance) {})
@@ -227,7 +229,7 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	case len(i.Interfaces) > t.Interfaces:
 		return apierr.New("AttachmentLimitExceeded", "Interface count %d exceeds the limit for %s", len(i.Interfaces), t.Name)
 	}
-	if err := notHibernated(c, i.ID); err != nil {
+	if err := resource.CheckNotHibernated(c, i.ID); err != nil {
 		return err
 	}
 	if err := checkFeatures(c, t, i.Hibernation); err != nil {
@@ -270,7 +272,7 @@ func (a *API) setGroups(c *action.Call, i *instanceRow, groups []string) error {
 		return err
 	}
 	next := *eni
-	if next.Groups, err = a.resolveGroups(c, eni.VPC, groups, nil); err != nil {
+	if next.Groups, err = a.network.ResolveGroups(c, eni.VPC, groups, nil); err != nil {
 		return err
 	}
 	return store.Interfaces.Put(c.Tx, &next)
@@ -280,7 +282,7 @@ func (a *API) setGroups(c *action.Call, i *instanceRow, groups []string) error {
 func setMappings(c *action.Call, i *instanceRow, all []*gen.InstanceBlockDeviceMappingSpecification) error {
 	for _, m := range all {
 		if m == nil || ptr.Val(m.DeviceName) == "" {
-			return missing("BlockDeviceMapping.DeviceName")
+			return resource.MissingParameter("BlockDeviceMapping.DeviceName")
 		}
 		var found *model.Volume
 		for v := range i.volumes() {

@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -22,9 +23,9 @@ func (a *API) registerInstanceMonitoring(r *wire.Registry[*action.Call]) {
 // setMonitoring keeps what instances are to have, and answers as EC2 does while it sets about it.
 func setMonitoring(c *action.Call, wanted []string, on bool) ([]*gen.InstanceMonitoring, error) {
 	if len(wanted) == 0 {
-		return nil, missing("InstanceId")
+		return nil, resource.MissingParameter("InstanceId")
 	}
-	rows, err := instanceListing.named(c, wanted)
+	rows, err := instanceListing.ByIDs(c, wanted)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -16,9 +18,9 @@ func (a *API) registerInstanceNames(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ModifyPrivateDnsNameOptions", Mutates: true, Resource: "instance"}, a.modifyPrivateNames)
 	wire.Check(r, "ModifyPrivateDnsNameOptions", func(in *gen.ModifyPrivateDnsNameOptionsRequest) error {
 		if ptr.Val(in.EnableResourceNameDnsAAAARecord) {
-			return refuseIPv6("EnableResourceNameDnsAAAARecord")
+			return vpc.IPv6Unsupported("EnableResourceNameDnsAAAARecord")
 		}
-		return oneOf("privateDnsHostnameType", in.PrivateDnsHostnameType, model.NameByAddress, model.NameByResource)
+		return resource.CheckOneOf("privateDnsHostnameType", in.PrivateDnsHostnameType, model.NameByAddress, model.NameByResource)
 	})
 }
 
@@ -28,16 +30,16 @@ func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 		return nil
 	}
 	if ptr.Val(p.EnableResourceNameDnsAAAARecord) {
-		return refuseIPv6("EnableResourceNameDnsAAAARecord")
+		return vpc.IPv6Unsupported("EnableResourceNameDnsAAAARecord")
 	}
-	return oneOf("hostnameType", p.HostnameType, model.NameByAddress, model.NameByResource)
+	return resource.CheckOneOf("hostnameType", p.HostnameType, model.NameByAddress, model.NameByResource)
 }
 
 // named gives a new instance its names: as asked, else as its primary interface's subnet has it.
 func named(i *model.Instance, eni *model.Interface, s *model.Subnet, asked *gen.PrivateDnsNameOptionsRequest) {
 	i.Hostname = model.NameByAddress
 	if s != nil {
-		i.Hostname, i.ARecord = hostnameType(s), s.ARecord
+		i.Hostname, i.ARecord = vpc.HostnameType(s), s.ARecord
 	}
 	if asked != nil {
 		i.Hostname, i.ARecord = ptr.Or(asked.HostnameType, i.Hostname), ptr.Or(asked.EnableResourceNameDnsARecord, i.ARecord)
@@ -50,7 +52,7 @@ func privateLabel(i *model.Instance, primary *model.Interface) string {
 	if i.Hostname == model.NameByResource {
 		return i.ID
 	}
-	return privateDNSName(primary.PrivateIP)
+	return model.PrivateHostname(primary.PrivateIP)
 }
 
 // instanceName is the private DNS name of an instance, in full; empty without an interface.
@@ -59,7 +61,7 @@ func instanceName(i *instanceRow) string {
 	if primary == nil {
 		return ""
 	}
-	return privateLabel(i.Instance, primary) + "." + privateDomain(i.Region)
+	return privateLabel(i.Instance, primary) + "." + model.PrivateDomain(i.Region)
 }
 
 // privateNames are how an instance is named, with what rows of before have of their subnet.
@@ -84,7 +86,7 @@ func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOpt
 		return nil, err
 	}
 	if in.PrivateDnsHostnameType == nil && in.EnableResourceNameDnsARecord == nil && in.EnableResourceNameDnsAAAARecord == nil {
-		return nil, missing("PrivateDnsHostnameType")
+		return nil, resource.MissingParameter("PrivateDnsHostnameType")
 	}
 	next := *i.Instance
 	next.Hostname, next.ARecord = privateNames(i)

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -15,13 +16,13 @@ import (
 func (a *API) registerInstanceOptions(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMaintenanceOptions", Mutates: true, Resource: "instance"}, a.modifyMaintenance)
 	wire.Check(r, "ModifyInstanceMaintenanceOptions", func(in *gen.ModifyInstanceMaintenanceOptionsRequest) error {
-		return oneOf("autoRecovery", in.AutoRecovery, "default", "disabled")
+		return resource.CheckOneOf("autoRecovery", in.AutoRecovery, "default", "disabled")
 	})
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCpuOptions", Mutates: true, Resource: "instance"}, a.modifyCPUOptions)
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCreditSpecification", Mutates: true, Resource: "instance"}, a.modifyCredits)
 	wire.Check(r, "ModifyInstanceCreditSpecification", func(in *gen.ModifyInstanceCreditSpecificationRequest) error {
 		for _, s := range in.InstanceCreditSpecifications {
-			if err := oneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {
+			if err := resource.CheckOneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {
 				return err
 			}
 		}
@@ -35,7 +36,7 @@ func (a *API) modifyMaintenance(c *action.Call, in *gen.ModifyInstanceMaintenanc
 	case err != nil:
 		return nil, err
 	case in.AutoRecovery == nil:
-		return nil, missing("AutoRecovery")
+		return nil, resource.MissingParameter("AutoRecovery")
 	case i.state == model.StateTerminated || i.state == model.StateShuttingDown:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is %s: its options cannot be changed.", i.ID, i.state.Name)
 	}
@@ -75,7 +76,7 @@ func (a *API) setCredits(c *action.Call, s *gen.InstanceCreditSpecificationReque
 	case i.CreditSpec == "":
 		return apierr.New("InstanceCreditSpecification.NotSupported", "The instance '%s' is of type %s, which has no CPU credits.", i.ID, i.Type)
 	case s.CpuCredits == nil:
-		return missing("InstanceCreditSpecification.CpuCredits")
+		return resource.MissingParameter("InstanceCreditSpecification.CpuCredits")
 	}
 	next := *i.Instance
 	next.CreditSpec = *s.CpuCredits

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -61,7 +62,7 @@ func changeProfile(c *action.Call, i *instanceRow, spec *gen.IamInstanceProfileS
 		return nil, err
 	}
 	if p == nil {
-		return nil, missing("IamInstanceProfile")
+		return nil, resource.MissingParameter("IamInstanceProfile")
 	}
 	row := *i.Instance
 	row.Profile = withProfile(c, p)
@@ -104,7 +105,7 @@ func disassociateProfile(c *action.Call, in *gen.DisassociateIamInstanceProfileR
 
 // byProfileAssociation returns the caller's instance that has an association.
 func byProfileAssociation(c *action.Call, id string) (*instanceRow, error) {
-	rows, err := profileListing.named(c, []string{id})
+	rows, err := profileListing.ByIDs(c, []string{id})
 	if err != nil {
 		return nil, err
 	}
@@ -112,10 +113,10 @@ func byProfileAssociation(c *action.Call, id string) (*instanceRow, error) {
 }
 
 // profileListing has the instances with a profile, by their associations.
-var profileListing = &listing[*instanceRow]{
-	action: "DescribeIamInstanceProfileAssociations",
-	kind:   profileAssociationKind,
-	rows: func(c *action.Call) iter.Seq[*instanceRow] {
+var profileListing = &resource.Listing[*instanceRow]{
+	Action: "DescribeIamInstanceProfileAssociations",
+	Kind:   resource.ProfileAssociationKind,
+	Rows: func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
 			for i := range store.Instances.Prefix(c, "profile", store.Key(c.Account, c.Region, "")) {
 				if row := newInstanceRow(c, i); row.state != model.StateTerminated && !yield(row) {
@@ -124,7 +125,7 @@ var profileListing = &listing[*instanceRow]{
 			}
 		}
 	},
-	get: func(c *action.Call, id string) (*instanceRow, bool) {
+	Get: func(c *action.Call, id string) (*instanceRow, bool) {
 		i := store.Instances.First(c, "profile", store.Key(c.Account, c.Region, id))
 		if i == nil {
 			return nil, false
@@ -132,20 +133,20 @@ var profileListing = &listing[*instanceRow]{
 		row := newInstanceRow(c, i)
 		return row, row.state != model.StateTerminated
 	},
-	id: func(i *instanceRow) string { return i.Profile.ID },
-	filters: wire.FilterTable[*instanceRow]{Fields: map[string]func(*instanceRow) []string{
-		"instance-id": func(i *instanceRow) []string { return stringValue(i.ID) },
-		"state":       always[*instanceRow](gen.IamInstanceProfileAssociationStateAssociated),
+	ID: func(i *instanceRow) string { return i.Profile.ID },
+	Filters: wire.FilterTable[*instanceRow]{Fields: map[string]func(*instanceRow) []string{
+		"instance-id": func(i *instanceRow) []string { return resource.StringValue(i.ID) },
+		"state":       resource.ConstantValue[*instanceRow](gen.IamInstanceProfileAssociationStateAssociated),
 	}},
-	limits: wire.PageLimits{Min: 5, Max: 1000},
+	Limits: wire.PageLimits{Min: 5, Max: 1000},
 }
 
 func describeProfiles(c *action.Call, in *gen.DescribeIamInstanceProfileAssociationsRequest) (*gen.DescribeIamInstanceProfileAssociationsResult, error) {
-	rows, next, err := profileListing.page(c, selection{in.AssociationIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := profileListing.Page(c, resource.Selection{IDs: in.AssociationIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: described(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
+	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: resource.Convert(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
 		return toProfileAssociation(i.Instance, gen.IamInstanceProfileAssociationStateAssociated)
 	})}, nil
 }

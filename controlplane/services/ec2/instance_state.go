@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -32,9 +33,9 @@ func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
 // first is touched, so that an error means that nothing was.
 func changeStates(c *action.Call, wanted []string, check func(*model.Instance, model.State) error, change func(*model.Instance, model.State) error) ([]*gen.InstanceStateChange, error) {
 	if len(wanted) == 0 {
-		return nil, missing("InstanceId")
+		return nil, resource.MissingParameter("InstanceId")
 	}
-	all, err := instanceListing.named(c, wanted)
+	all, err := instanceListing.ByIDs(c, wanted)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +121,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := store.Instances.Put(c.Tx, &next); err != nil {
 		return err
 	}
-	if err := a.assignPublic(c, next.Interfaces); err != nil {
+	if err := a.network.AssignPublicAddresses(c, next.Interfaces); err != nil {
 		return err
 	}
 	return a.begin(c, &next, instanceType, assignment)
@@ -144,7 +145,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 		return scheduler.Assignment{}, reservationExceeded(i.Placement.Target)
 	case len(place.Assignments) == 0 && why.NoProcessor():
 		return scheduler.Assignment{}, noProcessor(i, request.Processor)
-	case len(place.Assignments) == 0 && i.Placement.Tenancy != tenancyHost:
+	case len(place.Assignments) == 0 && i.Placement.Tenancy != resource.TenancyHost:
 		return scheduler.Assignment{}, noCapacity(i.Type, zones, why)
 	case len(place.Assignments) == 0:
 		return scheduler.Assignment{}, noRoom(i.Placement, i.Type, zones, why)

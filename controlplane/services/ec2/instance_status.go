@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -16,35 +17,35 @@ func (a *API) registerInstanceStatus(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeInstanceStatus", Resource: "instance"}, a.describeInstanceStatus)
 }
 
-var statusListing = &listing[*instanceRow]{
-	action:  "DescribeInstanceStatus",
-	kind:    instanceKind,
-	rows:    instanceListing.rows,
-	get:     instanceListing.get,
-	id:      instanceListing.id,
-	filters: statusFilters,
-	limits:  wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "instanceIds"},
+var statusListing = &resource.Listing[*instanceRow]{
+	Action:  "DescribeInstanceStatus",
+	Kind:    resource.InstanceKind,
+	Rows:    instanceListing.Rows,
+	Get:     instanceListing.Get,
+	ID:      instanceListing.ID,
+	Filters: statusFilters,
+	Limits:  wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "instanceIds"},
 }
 
 var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
-	"availability-zone":            func(i *instanceRow) []string { return stringValue(i.Zone) },
-	"availability-zone-id":         func(i *instanceRow) []string { return stringValue(model.ZoneID(i.Zone)) },
-	"instance-state-code":          func(i *instanceRow) []string { return intStr(i.state.Code) },
-	"instance-state-name":          func(i *instanceRow) []string { return stringValue(i.state.Name) },
-	"instance-status.reachability": func(i *instanceRow) []string { return stringValue(instanceCheck(i).reachability) },
-	"instance-status.status":       func(i *instanceRow) []string { return stringValue(instanceCheck(i).status) },
-	"system-status.reachability":   func(i *instanceRow) []string { return stringValue(systemCheck(i).reachability) },
-	"system-status.status":         func(i *instanceRow) []string { return stringValue(systemCheck(i).status) },
-	"operator.managed":             always[*instanceRow]("false"),
-	"attached-ebs-status.status":   func(i *instanceRow) []string { return stringValue(systemCheck(i).status) },
+	"availability-zone":            func(i *instanceRow) []string { return resource.StringValue(i.Zone) },
+	"availability-zone-id":         func(i *instanceRow) []string { return resource.StringValue(model.ZoneID(i.Zone)) },
+	"instance-state-code":          func(i *instanceRow) []string { return resource.IntValue(i.state.Code) },
+	"instance-state-name":          func(i *instanceRow) []string { return resource.StringValue(i.state.Name) },
+	"instance-status.reachability": func(i *instanceRow) []string { return resource.StringValue(instanceCheck(i).reachability) },
+	"instance-status.status":       func(i *instanceRow) []string { return resource.StringValue(instanceCheck(i).status) },
+	"system-status.reachability":   func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).reachability) },
+	"system-status.status":         func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).status) },
+	"operator.managed":             resource.ConstantValue[*instanceRow]("false"),
+	"attached-ebs-status.status":   func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).status) },
 
-	"event.code":                ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Code) }),
-	"event.description":         ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.Description) }),
-	"event.instance-event-id":   ofEvent(func(e *gen.InstanceStatusEvent) []string { return stringValue(*e.InstanceEventId) }),
-	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(ptr.Val(e.NotAfter)) }),
-	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return timeStr(ptr.Val(e.NotBefore)) }),
-	"event.not-before-deadline": noValue[*instanceRow],
-	"operator.principal":        noValue[*instanceRow],
+	"event.code":                ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Code) }),
+	"event.description":         ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Description) }),
+	"event.instance-event-id":   ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.InstanceEventId) }),
+	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotAfter)) }),
+	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotBefore)) }),
+	"event.not-before-deadline": resource.NoValue[*instanceRow],
+	"operator.principal":        resource.NoValue[*instanceRow],
 }}
 
 // check is the outcome of one of EC2's status checks.
@@ -91,16 +92,16 @@ func instanceCheck(i *instanceRow) check {
 func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceStatusRequest) (*gen.DescribeInstanceStatusResult, error) {
 	l := *statusListing
 	all := ptr.Val(in.IncludeAllInstances)
-	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
+	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
-			for i := range statusListing.rows(c) {
+			for i := range statusListing.Rows(c) {
 				if (all || i.state == model.StateRunning) && !yield(i) {
 					return
 				}
 			}
 		}
 	}
-	rows, next, err := l.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -33,7 +34,7 @@ type typeField = func(*InstanceType) []string
 func alwaysType(v ...string) typeField { return func(*InstanceType) []string { return v } }
 
 func number(v func(*InstanceType) int) typeField {
-	return func(t *InstanceType) []string { return intStr(v(t)) }
+	return func(t *InstanceType) []string { return resource.IntValue(v(t)) }
 }
 
 func decimal(v func(*InstanceType) float64) typeField {
@@ -43,28 +44,28 @@ func decimal(v func(*InstanceType) float64) typeField {
 var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"auto-recovery-supported":                                 alwaysType("false"),
 	"bare-metal":                                              alwaysType("false"),
-	"burstable-performance-supported":                         func(t *InstanceType) []string { return boolStr(t.Burstable) },
-	"current-generation":                                      func(t *InstanceType) []string { return boolStr(!t.Previous) },
+	"burstable-performance-supported":                         func(t *InstanceType) []string { return resource.BoolValue(t.Burstable) },
+	"current-generation":                                      func(t *InstanceType) []string { return resource.BoolValue(!t.Previous) },
 	"dedicated-hosts-supported":                               alwaysType("true"),
-	"ebs-info.attachment-limit-type":                          noValue[*InstanceType],
-	"ebs-info.maximum-ebs-attachments":                        noValue[*InstanceType],
+	"ebs-info.attachment-limit-type":                          resource.NoValue[*InstanceType],
+	"ebs-info.maximum-ebs-attachments":                        resource.NoValue[*InstanceType],
 	"ebs-info.ebs-optimized-info.baseline-bandwidth-in-mbps":  ebsRate(func(r EBSRate) float64 { return float64(r.BaselineMbps) }),
 	"ebs-info.ebs-optimized-info.baseline-iops":               ebsRate(func(r EBSRate) float64 { return float64(r.BaselineIOPS) }),
 	"ebs-info.ebs-optimized-info.baseline-throughput-in-mbps": ebsRate(func(r EBSRate) float64 { return float64(r.BaselineMbps) / 8 }),
 	"ebs-info.ebs-optimized-info.maximum-bandwidth-in-mbps":   ebsRate(func(r EBSRate) float64 { return float64(r.MaximumMbps) }),
 	"ebs-info.ebs-optimized-info.maximum-iops":                ebsRate(func(r EBSRate) float64 { return float64(r.MaximumIOPS) }),
 	"ebs-info.ebs-optimized-info.maximum-throughput-in-mbps":  ebsRate(func(r EBSRate) float64 { return float64(r.MaximumMbps) / 8 }),
-	"ebs-info.ebs-optimized-support":                          func(t *InstanceType) []string { return stringValue(ebsOptimized(t)) },
+	"ebs-info.ebs-optimized-support":                          func(t *InstanceType) []string { return resource.StringValue(ebsOptimized(t)) },
 	"ebs-info.encryption-support":                             alwaysType("supported"),
-	"ebs-info.nvme-support":                                   func(t *InstanceType) []string { return stringValue(nvmeSupport(t)) },
-	"free-tier-eligible":                                      func(t *InstanceType) []string { return boolStr(t.FreeTier) },
-	"hibernation-supported":                                   func(t *InstanceType) []string { return boolStr(t.hibernates()) },
-	"hypervisor":                                              func(t *InstanceType) []string { return stringValue(hypervisorName(t)) },
-	"instance-storage-supported":                              func(t *InstanceType) []string { return boolStr(t.Store.Disks > 0) },
-	"instance-type":                                           func(t *InstanceType) []string { return stringValue(t.Name) },
+	"ebs-info.nvme-support":                                   func(t *InstanceType) []string { return resource.StringValue(nvmeSupport(t)) },
+	"free-tier-eligible":                                      func(t *InstanceType) []string { return resource.BoolValue(t.FreeTier) },
+	"hibernation-supported":                                   func(t *InstanceType) []string { return resource.BoolValue(t.hibernates()) },
+	"hypervisor":                                              func(t *InstanceType) []string { return resource.StringValue(hypervisorName(t)) },
+	"instance-storage-supported":                              func(t *InstanceType) []string { return resource.BoolValue(t.Store.Disks > 0) },
+	"instance-type":                                           func(t *InstanceType) []string { return resource.StringValue(t.Name) },
 	"memory-info.size-in-mib":                                 number(func(t *InstanceType) int { return t.MemoryMiB }),
 	"network-info.efa-supported":                              alwaysType("false"),
-	"network-info.ena-support":                                func(t *InstanceType) []string { return stringValue(enaSupport(t)) },
+	"network-info.ena-support":                                func(t *InstanceType) []string { return resource.StringValue(enaSupport(t)) },
 	"network-info.encryption-in-transit-supported":            alwaysType("false"),
 	"network-info.flexible-ena-queues-support":                alwaysType("unsupported"),
 	"network-info.ipv4-addresses-per-interface":               number(func(t *InstanceType) int { return t.Addresses }),
@@ -72,11 +73,11 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"network-info.ipv6-supported":                             alwaysType("false"),
 	"network-info.maximum-network-cards":                      alwaysType("1"),
 	"network-info.maximum-network-interfaces":                 number(func(t *InstanceType) int { return t.Interfaces }),
-	"network-info.network-performance":                        func(t *InstanceType) []string { return stringValue(t.Network) },
+	"network-info.network-performance":                        func(t *InstanceType) []string { return resource.StringValue(t.Network) },
 	"nitro-enclaves-support":                                  alwaysType("unsupported"),
-	"nitro-tpm-support":                                       func(t *InstanceType) []string { return stringValue(tpmOfType(t)) },
+	"nitro-tpm-support":                                       func(t *InstanceType) []string { return resource.StringValue(tpmOfType(t)) },
 	"phc-support":                                             alwaysType("unsupported"),
-	"processor-info.supported-architecture":                   func(t *InstanceType) []string { return stringValue(t.Arch) },
+	"processor-info.supported-architecture":                   func(t *InstanceType) []string { return resource.StringValue(t.Arch) },
 	"processor-info.sustained-clock-speed-in-ghz":             decimal(func(t *InstanceType) float64 { return t.ClockGHz }),
 	"reboot-migration-support":                                alwaysType("unsupported"),
 	"supported-boot-mode":                                     bootModes,
@@ -95,10 +96,10 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"instance-storage-info.encryption-support":     withStore(alwaysType("unsupported")),
 	"instance-storage-info.nvme-support":           withStore(alwaysType("unsupported")),
 	"instance-storage-info.total-size-in-gb":       withStore(number(func(t *InstanceType) int { return t.Store.TotalGB() })),
-	"network-info.bandwidth-weightings":            noValue[*InstanceType],
-	"network-info.efa-info.maximum-efa-interfaces": noValue[*InstanceType],
+	"network-info.bandwidth-weightings":            resource.NoValue[*InstanceType],
+	"network-info.efa-info.maximum-efa-interfaces": resource.NoValue[*InstanceType],
 	"nitro-tpm-info.supported-versions":            tpmVersions,
-	"processor-info.supported-features":            noValue[*InstanceType],
+	"processor-info.supported-features":            resource.NoValue[*InstanceType],
 }}
 
 // withStore is a field that only types with an instance store have.
@@ -192,7 +193,7 @@ func (a *API) describeInstanceTypes(c *action.Call, in *gen.DescribeInstanceType
 		return (len(in.InstanceTypes) == 0 || slices.Contains(in.InstanceTypes, t.Name)) && match(t)
 	}
 	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, wanted)
-	return &gen.DescribeInstanceTypesResult{InstanceTypes: described(rows, toType), NextToken: next}, nil
+	return &gen.DescribeInstanceTypesResult{InstanceTypes: resource.Convert(rows, toType), NextToken: next}, nil
 }
 
 // toType shows a type with every structure filled in: clients look into them without
@@ -256,8 +257,8 @@ type offering struct{ kind, location string }
 func (o offering) key() string { return store.Key(o.kind, o.location) }
 
 var offeringFilters = wire.FilterTable[offering]{Fields: map[string]func(offering) []string{
-	"instance-type": func(o offering) []string { return stringValue(o.kind) },
-	"location":      func(o offering) []string { return stringValue(o.location) },
+	"instance-type": func(o offering) []string { return resource.StringValue(o.kind) },
+	"location":      func(o offering) []string { return resource.StringValue(o.location) },
 }}
 
 // describeOfferings says where the types are on offer: everywhere.
@@ -281,7 +282,7 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 			}
 		case "outpost":
 		default:
-			return nil, oneOf("locationType", &kind, "region", "availability-zone", "availability-zone-id", "outpost")
+			return nil, resource.CheckOneOf("locationType", &kind, "region", "availability-zone", "availability-zone-id", "outpost")
 		}
 	}
 	match, err := offeringFilters.Compile(in.Filters)
@@ -297,7 +298,7 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 	to := func(o offering) *gen.InstanceTypeOffering {
 		return &gen.InstanceTypeOffering{InstanceType: &o.kind, LocationType: &kind, Location: &o.location}
 	}
-	return &gen.DescribeInstanceTypeOfferingsResult{InstanceTypeOfferings: described(rows, to), NextToken: next}, nil
+	return &gen.DescribeInstanceTypeOfferingsResult{InstanceTypeOfferings: resource.Convert(rows, to), NextToken: next}, nil
 }
 
 // offerings yields all offerings, ascending by key.

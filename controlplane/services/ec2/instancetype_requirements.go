@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -22,9 +23,9 @@ func checkRequirements(in *gen.GetInstanceTypesFromInstanceRequirementsRequest) 
 	q := in.InstanceRequirements
 	switch {
 	case q.VCpuCount == nil || q.VCpuCount.Min == nil:
-		return missing("InstanceRequirements.VCpuCount.Min")
+		return resource.MissingParameter("InstanceRequirements.VCpuCount.Min")
 	case q.MemoryMiB == nil || q.MemoryMiB.Min == nil:
-		return missing("InstanceRequirements.MemoryMiB.Min")
+		return resource.MissingParameter("InstanceRequirements.MemoryMiB.Min")
 	case len(q.AllowedInstanceTypes) > 0 && len(q.ExcludedInstanceTypes) > 0:
 		return apierr.New("InvalidParameterCombination", "AllowedInstanceTypes and ExcludedInstanceTypes cannot be specified together.")
 	}
@@ -99,7 +100,7 @@ func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFrom
 	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, func(t *InstanceType) bool {
 		return slices.Contains(in.ArchitectureTypes, t.Arch) && slices.Contains(in.VirtualizationTypes, "hvm") && t.meets(in.InstanceRequirements)
 	})
-	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: described(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
+	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: resource.Convert(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
 		return &gen.InstanceTypeInfoFromInstanceRequirements{InstanceType: &t.Name}
 	})}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -29,10 +30,10 @@ func checkCreateKeyPair(in *gen.CreateKeyPairRequest) error {
 	if err := checkKeyName(in.KeyName); err != nil {
 		return err
 	}
-	if err := oneOf("keyType", in.KeyType, keyRSA, keyEd25519); err != nil {
+	if err := resource.CheckOneOf("keyType", in.KeyType, keyRSA, keyEd25519); err != nil {
 		return err
 	}
-	return oneOf("keyFormat", in.KeyFormat, formatPEM, formatPPK)
+	return resource.CheckOneOf("keyFormat", in.KeyFormat, formatPEM, formatPPK)
 }
 
 // checkKeyName checks a name against EC2's rule: up to 255 ASCII characters without
@@ -60,7 +61,7 @@ func (a *API) createKeyPair(c *action.Call, in *gen.CreateKeyPairRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
-	return &gen.KeyPair{KeyFingerprint: &k.Fingerprint, KeyMaterial: &m.private, KeyName: &k.Name, KeyPairId: &k.ID, Tags: toTags(k.Tags)}, nil
+	return &gen.KeyPair{KeyFingerprint: &k.Fingerprint, KeyMaterial: &m.private, KeyName: &k.Name, KeyPairId: &k.ID, Tags: resource.ToTags(k.Tags)}, nil
 }
 
 func (a *API) importKeyPair(c *action.Call, in *gen.ImportKeyPairRequest) (*gen.ImportKeyPairResult, error) {
@@ -76,11 +77,11 @@ func (a *API) importKeyPair(c *action.Call, in *gen.ImportKeyPairRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
-	return &gen.ImportKeyPairResult{KeyFingerprint: &k.Fingerprint, KeyName: &k.Name, KeyPairId: &k.ID, Tags: toTags(k.Tags)}, nil
+	return &gen.ImportKeyPairResult{KeyFingerprint: &k.Fingerprint, KeyName: &k.Name, KeyPairId: &k.ID, Tags: resource.ToTags(k.Tags)}, nil
 }
 
 func putKeyPair(c *action.Call, name string, specs []*gen.TagSpecification, k model.KeyPair) (*model.KeyPair, error) {
-	tags, err := parseTagSpecs(specs, "key-pair")
+	tags, err := resource.ParseTagSpecs(specs, "key-pair")
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +99,7 @@ func keyPairNamed(c *action.Call, name string) *model.KeyPair {
 }
 
 func keyPairByID(c *action.Call, id string) *model.KeyPair {
-	if k, ok := ownedByID(store.KeyPairs)(c, id); ok {
+	if k, ok := resource.OwnedByID(store.KeyPairs)(c, id); ok {
 		return k
 	}
 	return nil
@@ -106,9 +107,9 @@ func keyPairByID(c *action.Call, id string) *model.KeyPair {
 
 var keyPairFilters = wire.FilterTable[*model.KeyPair]{
 	Fields: map[string]func(*model.KeyPair) []string{
-		"fingerprint": func(k *model.KeyPair) []string { return stringValue(k.Fingerprint) },
-		"key-name":    func(k *model.KeyPair) []string { return stringValue(k.Name) },
-		"key-pair-id": func(k *model.KeyPair) []string { return stringValue(k.ID) },
+		"fingerprint": func(k *model.KeyPair) []string { return resource.StringValue(k.Fingerprint) },
+		"key-name":    func(k *model.KeyPair) []string { return resource.StringValue(k.Name) },
+		"key-pair-id": func(k *model.KeyPair) []string { return resource.StringValue(k.ID) },
 	},
 	Tags: func(k *model.KeyPair) map[string]string { return k.Tags },
 }
@@ -129,12 +130,12 @@ func (a *API) describeKeyPairs(c *action.Call, in *gen.DescribeKeyPairsRequest) 
 	for _, id := range in.KeyPairIds {
 		k := keyPairByID(c, id)
 		if k == nil {
-			return nil, keyPairKind.missing(apierr.Clip(id))
+			return nil, resource.KeyPairKind.NotFound(apierr.Clip(id))
 		}
 		rows = append(rows, k)
 	}
 	if len(in.KeyNames)+len(in.KeyPairIds) == 0 {
-		rows = slices.Collect(ownedRows(store.KeyPairs)(c))
+		rows = slices.Collect(resource.OwnedRows(store.KeyPairs)(c))
 	}
 	out := &gen.DescribeKeyPairsResult{KeyPairs: []*gen.KeyPairInfo{}}
 	seen := map[string]bool{}
@@ -143,7 +144,7 @@ func (a *API) describeKeyPairs(c *action.Call, in *gen.DescribeKeyPairsRequest) 
 			continue
 		}
 		seen[k.ID] = true
-		info := &gen.KeyPairInfo{KeyPairId: &k.ID, KeyFingerprint: &k.Fingerprint, KeyName: &k.Name, KeyType: &k.Type, Tags: tagsOrEmpty(k.Tags), CreateTime: &k.Created}
+		info := &gen.KeyPairInfo{KeyPairId: &k.ID, KeyFingerprint: &k.Fingerprint, KeyName: &k.Name, KeyType: &k.Type, Tags: resource.TagsOrEmpty(k.Tags), CreateTime: &k.Created}
 		if in.IncludePublicKey != nil && *in.IncludePublicKey {
 			info.PublicKey = new(k.PublicKey + " " + k.Name)
 		}

@@ -11,6 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -36,7 +38,7 @@ func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if len(in.NetworkInterfaces) > 0 {
 		subnet = in.NetworkInterfaces[0].SubnetId
 	}
-	if s, ok := ownedByID(store.Subnets)(c, ptr.Val(subnet)); ok {
+	if s, ok := resource.OwnedByID(store.Subnets)(c, ptr.Val(subnet)); ok {
 		return s.Zone
 	}
 	return ""
@@ -70,7 +72,7 @@ type nic struct {
 	groups   []string      // empty with subnet nil: the default group
 	names    []string      // groups by name, with subnet nil
 	index    int
-	wanted   wantedAddresses
+	wanted   vpc.AddressRequest
 	public   *bool // nil: as the subnet says
 	delete   bool
 	text     string
@@ -212,9 +214,9 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	}
 	tagged := []string{"instance", "volume", "network-interface"}
 	if in.InstanceMarketOptions != nil {
-		tagged = append(tagged, spotRequests.name)
+		tagged = append(tagged, spotRequests.Name)
 	}
-	if l.tags, err = parseTagSpecs(in.TagSpecifications, tagged...); err != nil {
+	if l.tags, err = resource.ParseTagSpecs(in.TagSpecifications, tagged...); err != nil {
 		return nil, err
 	}
 	l.tags["instance"] = fromTemplate(l.tags["instance"], in.LaunchTemplate)
@@ -240,7 +242,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.
 func (a *API) instanceType(name *string) (*InstanceType, error) {
 	if ptr.Val(name) == "" {
-		return nil, missing("InstanceType")
+		return nil, resource.MissingParameter("InstanceType")
 	}
 	if t := a.deps.Types.Get(*name); t != nil {
 		return t, nil
@@ -356,7 +358,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		}
 		i.Interfaces = append(i.Interfaces, eni.ID)
 	}
-	if err := a.assignPublic(c, i.Interfaces); err != nil {
+	if err := a.network.AssignPublicAddresses(c, i.Interfaces); err != nil {
 		return err
 	}
 	if err := a.makeVolumes(c, l, i, assignment.Host); err != nil {
@@ -374,18 +376,4 @@ func (a *API) begin(c *action.Call, i *model.Instance, instanceType *InstanceTyp
 		return err
 	}
 	return lifecycle.Reclaim(c.Tx, a.deps.Placement, i)
-}
-
-// assignPublic gives interfaces that want one a public address.
-func (a *API) assignPublic(c *action.Call, enis []string) error {
-	for _, id := range enis {
-		err := lifecycle.AssignPublicAddress(c.Tx, a.deps.PublicPool, id)
-		if errors.Is(err, lifecycle.ErrNoPublicAddress) {
-			return apierr.New("InsufficientAddressCapacity", "Not enough public addresses: %v. Launch without a public address, or enlarge the pool.", err)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -2,10 +2,11 @@ package ec2
 
 import (
 	"encoding/base64"
-	"net/netip"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
@@ -25,22 +26,22 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 		return err
 	}
 	if in.ImageId == nil && in.LaunchTemplate == nil {
-		return missing("ImageId")
+		return resource.MissingParameter("ImageId")
 	}
 	if in.ImageId != nil && !ids.Valid(ids.Image, *in.ImageId) && !strings.HasPrefix(*in.ImageId, byParameter) {
-		return imageKind.check(*in.ImageId)
+		return resource.ImageKind.Check(*in.ImageId)
 	}
 	if in.SubnetId != nil && !ids.Valid(ids.Subnet, *in.SubnetId) {
-		return subnetKind.check(*in.SubnetId)
+		return resource.SubnetKind.Check(*in.SubnetId)
 	}
 	if _, err := userData(in.UserData); err != nil {
 		return err
 	}
-	if err := oneOf("instanceInitiatedShutdownBehavior", in.InstanceInitiatedShutdownBehavior, "stop", "terminate"); err != nil {
+	if err := resource.CheckOneOf("instanceInitiatedShutdownBehavior", in.InstanceInitiatedShutdownBehavior, "stop", "terminate"); err != nil {
 		return err
 	}
 	if s := in.CreditSpecification; s != nil {
-		if err := oneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {
+		if err := resource.CheckOneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {
 			return err
 		}
 	}
@@ -53,10 +54,6 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 		return err
 	}
 	return checkMappings(in.BlockDeviceMappings)
-}
-
-func missing(parameter string) error {
-	return apierr.New("MissingParameter", "The request must contain the parameter %s", parameter)
 }
 
 func checkCounts(least, most int64) error {
@@ -92,16 +89,16 @@ func checkUserData(raw []byte) error {
 }
 
 func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
-	if err := oneOf("httpTokens", tokens, "optional", "required"); err != nil {
+	if err := resource.CheckOneOf("httpTokens", tokens, "optional", "required"); err != nil {
 		return err
 	}
-	if err := oneOf("httpEndpoint", endpoint, "enabled", "disabled"); err != nil {
+	if err := resource.CheckOneOf("httpEndpoint", endpoint, "enabled", "disabled"); err != nil {
 		return err
 	}
-	if err := oneOf("instanceMetadataTags", tags, "enabled", "disabled"); err != nil {
+	if err := resource.CheckOneOf("instanceMetadataTags", tags, "enabled", "disabled"); err != nil {
 		return err
 	}
-	if err := oneOf("httpProtocolIpv6", ipv6, "enabled", "disabled"); err != nil {
+	if err := resource.CheckOneOf("httpProtocolIpv6", ipv6, "enabled", "disabled"); err != nil {
 		return err
 	}
 	if hops != nil && (*hops < 1 || *hops > 64) {
@@ -125,7 +122,7 @@ func withMetadata(o model.MetadataOptions, tokens, endpoint, tags, ipv6 *string,
 
 // checkNetwork holds the two ways of describing interfaces apart.
 func checkNetwork(in *gen.RunInstancesRequest) error {
-	if err := checkAddress(in.PrivateIpAddress); err != nil {
+	if err := vpc.CheckPrivateAddress(in.PrivateIpAddress); err != nil {
 		return err
 	}
 	if ptr.Val(in.MaxCount) > 1 && in.PrivateIpAddress != nil {
@@ -164,7 +161,7 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int, most int64) error {
 	switch {
 	case n == nil || n.DeviceIndex == nil:
-		return missing("NetworkInterface.DeviceIndex")
+		return resource.MissingParameter("NetworkInterface.DeviceIndex")
 	case *n.DeviceIndex < 0:
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter deviceIndex is invalid.", *n.DeviceIndex)
 	case n.AssociatePublicIpAddress != nil && *n.DeviceIndex != 0:
@@ -176,21 +173,11 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 	case n.NetworkInterfaceId != nil && (n.SubnetId != nil || len(n.Groups) > 0 || n.PrivateIpAddress != nil || len(n.PrivateIpAddresses) > 0 || n.SecondaryPrivateIpAddressCount != nil || n.Description != nil || n.AssociatePublicIpAddress != nil):
 		return apierr.New("InvalidParameterCombination", "A network interface that exists takes no subnet, security groups, private address, description or public address")
 	}
-	if err := checkInterfaceText(n.Description); err != nil {
+	if err := vpc.CheckInterfaceDescription(n.Description); err != nil {
 		return err
 	}
-	_, err := parseWanted(n.PrivateIpAddress, n.PrivateIpAddresses, n.SecondaryPrivateIpAddressCount)
+	_, err := vpc.ParseAddressRequest(n.PrivateIpAddress, n.PrivateIpAddresses, n.SecondaryPrivateIpAddressCount)
 	return err
-}
-
-func checkAddress(s *string) error {
-	if s == nil {
-		return nil
-	}
-	if a, err := netip.ParseAddr(*s); err != nil || !a.Is4() {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter privateIpAddress is invalid. It is not a valid IPv4 address", apierr.Clip(*s))
-	}
-	return nil
 }
 
 // refuse gives EC2's error for what a request asks for and Mica lacks: nothing that a
@@ -205,7 +192,7 @@ func refuse(in *gen.RunInstancesRequest) error {
 	case in.RamdiskId != nil && *in.RamdiskId != "":
 		return apierr.New("InvalidARIID.NotFound", "The ramdisk id '[%s]' does not exist", apierr.Clip(*in.RamdiskId))
 	case ptr.Val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || ptr.Val(in.EnablePrimaryIpv6):
-		return noIPv6()
+		return vpc.NoIPv6Subnet()
 	case len(in.ElasticGpuSpecification) > 0 || len(in.ElasticInferenceAccelerators) > 0:
 		return unsupported("elastic accelerators")
 	case ptr.Val(in.AdditionalInfo) != "":
@@ -223,14 +210,14 @@ func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) 
 		return err
 	}
 	if m := in.MaintenanceOptions; m != nil {
-		if err := oneOf("autoRecovery", m.AutoRecovery, "default", "disabled"); err != nil {
+		if err := resource.CheckOneOf("autoRecovery", m.AutoRecovery, "default", "disabled"); err != nil {
 			return err
 		}
 	}
 	for _, n := range in.NetworkInterfaces {
 		switch {
 		case ptr.Val(n.Ipv6AddressCount) > 0 || len(n.Ipv6Addresses) > 0 || ptr.Val(n.Ipv6PrefixCount) > 0 || len(n.Ipv6Prefixes) > 0 || ptr.Val(n.PrimaryIpv6):
-			return noIPv6()
+			return vpc.NoIPv6Subnet()
 		case ptr.Val(n.Ipv4PrefixCount) > 0 || len(n.Ipv4Prefixes) > 0:
 			return unsupported("address prefixes on network interfaces")
 		case ptr.Val(n.AssociateCarrierIpAddress):
@@ -246,8 +233,4 @@ func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) 
 		}
 	}
 	return nil
-}
-
-func noIPv6() error {
-	return apierr.New("InvalidParameterCombination", "IPv6 addresses are not supported: no subnet has an IPv6 CIDR block.")
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -37,7 +39,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 			return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", n.index, l.instanceType.Name)
 		}
 		if n.addresses() > l.instanceType.Addresses {
-			return addressLimit()
+			return vpc.AddressLimitExceeded()
 		}
 		l.nics = append(l.nics, n)
 	}
@@ -50,33 +52,33 @@ func (n nic) addresses() int {
 	if n.existing != nil {
 		return len(n.existing.PrivateIPs())
 	}
-	return n.wanted.count()
+	return n.wanted.Total()
 }
 
 func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (nic, error) {
 	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: ptr.Val(s.Description)}
 	if s.NetworkInterfaceId != nil {
-		eni, err := getInterface(c, *s.NetworkInterfaceId)
+		eni, err := vpc.GetInterface(c, *s.NetworkInterfaceId)
 		if err != nil {
 			return n, err
 		}
-		if requesterManaged(eni) {
-			return n, notYours()
+		if vpc.IsRequesterManaged(eni) {
+			return n, vpc.RequesterManagedError()
 		}
 		if eni.Instance != "" {
 			return n, apierr.New("InvalidNetworkInterface.InUse", "Interface: [%s] in use.", eni.ID)
 		}
 		n.existing, n.delete = eni, ptr.Val(s.DeleteOnTermination)
-		n.subnet, err = getSubnet(c, eni.Subnet)
+		n.subnet, err = vpc.GetSubnet(c, eni.Subnet)
 		return n, err
 	}
 	n.delete = ptr.Or(s.DeleteOnTermination, true)
 	var err error
-	if n.wanted, err = parseWanted(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
+	if n.wanted, err = vpc.ParseAddressRequest(s.PrivateIpAddress, s.PrivateIpAddresses, s.SecondaryPrivateIpAddressCount); err != nil {
 		return n, err
 	}
 	if s.SubnetId != nil {
-		if n.subnet, err = getSubnet(c, *s.SubnetId); err != nil {
+		if n.subnet, err = vpc.GetSubnet(c, *s.SubnetId); err != nil {
 			return n, err
 		}
 	}
@@ -88,20 +90,20 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	wanted := ""
 	if p := l.in.Placement; p != nil && ptr.Val(p.AvailabilityZone) != "" {
 		wanted = *p.AvailabilityZone
-		region := a.region(c.Region)
+		region := a.cloud.Region(c.Region)
 		if region == nil || !slices.ContainsFunc(region.Zones, func(z Zone) bool { return z.Name == wanted }) {
 			return apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(wanted))
 		}
 	}
-	zone, vpc := "", ""
+	zone, defaultVPC := "", ""
 	for _, n := range l.nics {
 		if n.subnet == nil {
 			continue
 		}
-		if zone != "" && n.subnet.Zone != zone || vpc != "" && n.subnet.VPC != vpc {
+		if zone != "" && n.subnet.Zone != zone || defaultVPC != "" && n.subnet.VPC != defaultVPC {
 			return apierr.New("InvalidParameterCombination", "All network interfaces of an instance must be in one Availability Zone and one VPC.")
 		}
-		zone, vpc = n.subnet.Zone, n.subnet.VPC
+		zone, defaultVPC = n.subnet.Zone, n.subnet.VPC
 	}
 	switch {
 	case zone != "" && wanted != "" && zone != wanted:
@@ -110,16 +112,16 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 		l.zones = []string{zone}
 		return nil
 	case wanted != "":
-		if _, err := defaultSubnet(c, wanted); err != nil {
+		if _, err := vpc.DefaultSubnet(c, wanted); err != nil {
 			return err
 		}
 		l.zones = []string{wanted}
 		return nil
 	}
-	if _, err := defaultSubnet(c, ""); err != nil {
+	if _, err := vpc.DefaultSubnet(c, ""); err != nil {
 		return err
 	}
-	for s := range ownedRows(store.Subnets)(c) {
+	for s := range resource.OwnedRows(store.Subnets)(c) {
 		if s.Default {
 			l.zones = append(l.zones, s.Zone)
 		}
@@ -127,23 +129,23 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	return nil
 }
 
-// freeAddresses returns how many instances of a launch the subnets of a zone have
+// CountFreeAddresses returns how many instances of a launch the subnets of a zone have
 // addresses for.
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {
 		s := n.subnet
 		if s == nil {
-			s, _ = defaultSubnet(c, zone)
+			s, _ = vpc.DefaultSubnet(c, zone)
 		}
-		if s != nil && n.existing == nil && n.wanted.any() > 0 {
-			per[s.ID] += n.wanted.any()
+		if s != nil && n.existing == nil && n.wanted.AutoAssigned() > 0 {
+			per[s.ID] += n.wanted.AutoAssigned()
 			subnets[s.ID] = s
 		}
 	}
 	free := math.MaxInt
 	for id, n := range per {
-		free = min(free, freeAddresses(c, subnets[id])/n)
+		free = min(free, vpc.CountFreeAddresses(c, subnets[id])/n)
 	}
 	return free
 }
@@ -156,7 +158,7 @@ func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
 			continue
 		}
 		if n.subnet == nil {
-			s, err := defaultSubnet(c, zone)
+			s, err := vpc.DefaultSubnet(c, zone)
 			if err != nil {
 				return err
 			}
@@ -165,7 +167,7 @@ func (a *API) settleNetwork(l *launch, c *action.Call, zone string) error {
 		if len(n.names) > 0 && l.in.SubnetId != nil && !isDefaultVPC(c, n.subnet.VPC) {
 			return apierr.New("InvalidParameterCombination", "The parameter groupName cannot be used with the parameter subnet")
 		}
-		groups, err := a.resolveGroups(c, n.subnet.VPC, n.groups, n.names)
+		groups, err := a.network.ResolveGroups(c, n.subnet.VPC, n.groups, n.names)
 		if err != nil {
 			return err
 		}
@@ -187,8 +189,8 @@ func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model
 		eni.AttachmentID, eni.Attached, eni.Arriving = ids.New(ids.Attachment), c.Now(), true
 		return &eni, store.Interfaces.Put(c.Tx, &eni)
 	}
-	return createInterface(c.Tx, i.Owned, interfaceSpec{
-		Subnet: n.subnet, PrivateIP: n.wanted.primary, Secondary: n.wanted.secondary, SecondaryCount: n.wanted.more, Groups: n.groups, Description: n.text,
+	return vpc.CreateInterface(c.Tx, i.Owned, vpc.InterfaceSpec{
+		Subnet: n.subnet, PrivateIP: n.wanted.Primary, Secondary: n.wanted.Secondary, SecondaryCount: n.wanted.SecondaryCount, Groups: n.groups, Description: n.text,
 		AutoPublicIP:    n.index == 0 && ptr.Or(n.public, n.subnet.MapPublicIP),
 		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.delete, Tags: tags,
 	})

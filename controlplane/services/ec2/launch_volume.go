@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -170,7 +171,7 @@ func checkMappings(all []*gen.BlockDeviceMapping) error {
 	seen := map[string]bool{}
 	for _, m := range all {
 		if m == nil || ptr.Val(m.DeviceName) == "" {
-			return missing("BlockDeviceMapping.DeviceName")
+			return resource.MissingParameter("BlockDeviceMapping.DeviceName")
 		}
 		if at := attachmentPoint(*m.DeviceName); seen[at] {
 			return apierr.New("InvalidBlockDeviceMapping", "The device '%s' is used in more than one block-device mapping", apierr.Clip(*m.DeviceName))
@@ -194,7 +195,7 @@ func checkMappedVolume(device string, e *gen.EbsBlockDevice) error {
 	if !deviceNames.MatchString(device) {
 		return apierr.New("InvalidBlockDeviceMapping", "Invalid device name %s", apierr.Clip(device))
 	}
-	if err := oneOf("volumeType", e.VolumeType, "standard", "io1", "io2", "gp2", "sc1", "st1", "gp3"); err != nil {
+	if err := resource.CheckOneOf("volumeType", e.VolumeType, "standard", "io1", "io2", "gp2", "sc1", "st1", "gp3"); err != nil {
 		return err
 	}
 	if e.VolumeSize != nil && *e.VolumeSize < 1 {

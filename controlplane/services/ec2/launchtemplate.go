@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,16 +39,16 @@ func (a *API) registerLaunchTemplates(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetLaunchTemplateData", Resource: "instance"}, a.getLaunchTemplateData)
 }
 
-var launchTemplates = resource[model.LaunchTemplate, *model.LaunchTemplate]{
-	name: "launch-template", kind: launchTemplateKind, table: store.LaunchTemplates,
-	id: func(t *model.LaunchTemplate) string { return t.ID }, tags: func(t *model.LaunchTemplate) *model.Tags { return &t.Tags },
+var launchTemplates = resource.Type[model.LaunchTemplate, *model.LaunchTemplate]{
+	Name: "launch-template", Kind: resource.LaunchTemplateKind, Table: store.LaunchTemplates,
+	ID: func(t *model.LaunchTemplate) string { return t.ID }, Tags: func(t *model.LaunchTemplate) *model.Tags { return &t.Tags },
 }
 
-var templateListing = launchTemplates.listing("DescribeLaunchTemplates",
+var templateListing = launchTemplates.Listing("DescribeLaunchTemplates",
 	wire.FilterTable[*model.LaunchTemplate]{
 		Fields: map[string]func(*model.LaunchTemplate) []string{
-			"create-time":          func(t *model.LaunchTemplate) []string { return timeStr(t.Created) },
-			"launch-template-name": func(t *model.LaunchTemplate) []string { return stringValue(t.Name) },
+			"create-time":          func(t *model.LaunchTemplate) []string { return resource.TimeValue(t.Created) },
+			"launch-template-name": func(t *model.LaunchTemplate) []string { return resource.StringValue(t.Name) },
 		},
 		Tags: func(t *model.LaunchTemplate) map[string]string { return t.Tags },
 	},
@@ -68,7 +69,7 @@ func findTemplate(c *action.Call, id, name *string) (*model.LaunchTemplate, erro
 	case id != nil && name != nil:
 		return nil, apierr.New("InvalidParameterCombination", "Specify either the launch template ID or the launch template name, not both.")
 	case id != nil:
-		return launchTemplates.require(c, id)
+		return launchTemplates.Require(c, id)
 	case name != nil:
 		if t := templateNamed(c, *name); t != nil {
 			return t, nil
@@ -104,7 +105,7 @@ func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {
 	if !templateName.MatchString(ptr.Val(in.LaunchTemplateName)) {
 		return apierr.New("InvalidLaunchTemplateName.MalformedException", "A launch template name must be between 3 and 128 characters, and may contain letters, numbers, and the following characters: - ( ) . / _.")
 	}
-	if _, err := parseTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
+	if _, err := resource.ParseTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
 		return err
 	}
 	return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
@@ -114,10 +115,10 @@ func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateR
 	if templateNamed(c, *in.LaunchTemplateName) != nil {
 		return nil, apierr.New("InvalidLaunchTemplateName.AlreadyExistsException", "Launch template name already in use.")
 	}
-	if err := a.within(c, quotaTemplates, count(ownedRows(store.LaunchTemplates)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaTemplates, resource.Count(resource.OwnedRows(store.LaunchTemplates)(c), nil), 1); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "launch-template")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "launch-template")
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +159,7 @@ func (a *API) createLaunchTemplateVersion(c *action.Call, in *gen.CreateLaunchTe
 	if err != nil {
 		return nil, err
 	}
-	if err := a.within(c, quotaVersions, count(store.LaunchTemplateVersions.By(c, "template", t.ID), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaVersions, resource.Count(store.LaunchTemplateVersions.By(c, "template", t.ID), nil), 1); err != nil {
 		return nil, err
 	}
 	data := in.LaunchTemplateData
@@ -192,17 +193,17 @@ func (a *API) describeLaunchTemplates(c *action.Call, in *gen.DescribeLaunchTemp
 		}
 		wanted = append(wanted, t.ID)
 	}
-	rows, next, err := templateListing.page(c, selection{wanted, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := templateListing.Page(c, resource.Selection{IDs: wanted, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeLaunchTemplatesResult{LaunchTemplates: described(rows, toLaunchTemplate), NextToken: next}, nil
+	return &gen.DescribeLaunchTemplatesResult{LaunchTemplates: resource.Convert(rows, toLaunchTemplate), NextToken: next}, nil
 }
 
 func toLaunchTemplate(t *model.LaunchTemplate) *gen.LaunchTemplate {
 	return &gen.LaunchTemplate{
 		LaunchTemplateId: &t.ID, LaunchTemplateName: &t.Name, CreateTime: &t.Created, CreatedBy: &t.By,
-		DefaultVersionNumber: &t.Default, LatestVersionNumber: &t.Latest, Tags: toTags(t.Tags),
+		DefaultVersionNumber: &t.Default, LatestVersionNumber: &t.Latest, Tags: resource.ToTags(t.Tags),
 	}
 }
 
@@ -212,7 +213,7 @@ func (a *API) modifyLaunchTemplate(c *action.Call, in *gen.ModifyLaunchTemplateR
 		return nil, err
 	}
 	if in.DefaultVersion == nil {
-		return nil, missing("SetDefaultVersion")
+		return nil, resource.MissingParameter("SetDefaultVersion")
 	}
 	v, err := findVersion(c, t, in.DefaultVersion)
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -79,7 +81,7 @@ func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) err
 		return apierr.New("InvalidParameterValue", "The version description is longer than 255 characters.")
 	}
 	if data == nil {
-		return missing("LaunchTemplateData")
+		return resource.MissingParameter("LaunchTemplateData")
 	}
 	if data.InstanceRequirements != nil && data.InstanceType != nil {
 		return apierr.New("InvalidParameterCombination", "Specify either an instance type or instance requirements, not both.")
@@ -88,10 +90,10 @@ func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) err
 		return err
 	}
 	for _, s := range data.TagSpecifications {
-		if err := oneOf("resourceType", s.ResourceType, "instance", "volume", "network-interface", "spot-instances-request", "elastic-gpu"); err != nil {
+		if err := resource.CheckOneOf("resourceType", s.ResourceType, "instance", "volume", "network-interface", "spot-instances-request", "elastic-gpu"); err != nil {
 			return err
 		}
-		if err := checkTags(s.Tags); err != nil {
+		if err := resource.CheckTags(s.Tags); err != nil {
 			return err
 		}
 	}
@@ -131,7 +133,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 		out.SecurityGroupIds, out.SecurityGroups = nil, nil
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
-		return ptr.Val(s.ResourceType) == spotRequests.name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
+		return ptr.Val(s.ResourceType) == spotRequests.Name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	out.LaunchTemplate = nil
@@ -204,7 +206,7 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 		out.NetworkInterfaces = append(out.NetworkInterfaces, spec)
 	}
 	if tags := userTagsOf(i.Tags); len(tags) > 0 {
-		out.TagSpecifications = []*gen.LaunchTemplateTagSpecification{{ResourceType: new("instance"), Tags: toTags(tags)}}
+		out.TagSpecifications = []*gen.LaunchTemplateTagSpecification{{ResourceType: new("instance"), Tags: resource.ToTags(tags)}}
 	}
 	return &gen.GetLaunchTemplateDataResult{LaunchTemplateData: out}, nil
 }
@@ -213,7 +215,7 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 func userTagsOf(all model.Tags) model.Tags {
 	out := all.Clone()
 	for k := range all {
-		if isReserved(k) {
+		if kit.ReservedTag(k) {
 			delete(out, k)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -32,8 +33,8 @@ func newVersionRow(t *model.LaunchTemplate, v *model.LaunchTemplateVersion) (ver
 }
 
 var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versionRow) []string{
-	"create-time":   func(r versionRow) []string { return timeStr(r.Created) },
-	"ebs-optimized": func(r versionRow) []string { return boolStr(ptr.Val(r.data.EbsOptimized)) },
+	"create-time":   func(r versionRow) []string { return resource.TimeValue(r.Created) },
+	"ebs-optimized": func(r versionRow) []string { return resource.BoolValue(ptr.Val(r.data.EbsOptimized)) },
 	"http-endpoint": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpEndpoint }),
 	"http-protocol-ipv4": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string {
 		return m.HttpEndpoint // the IPv4 endpoint is on where any is
@@ -41,24 +42,24 @@ var versionFilters = wire.FilterTable[versionRow]{Fields: map[string]func(versio
 	"http-tokens": ofMetadata(func(m *gen.LaunchTemplateInstanceMetadataOptions) *string { return m.HttpTokens }),
 	"iam-instance-profile": func(r versionRow) []string {
 		if p := r.data.IamInstanceProfile; p != nil {
-			return slices.Concat(stringValue(ptr.Val(p.Arn)), stringValue(ptr.Val(p.Name)))
+			return slices.Concat(resource.StringValue(ptr.Val(p.Arn)), resource.StringValue(ptr.Val(p.Name)))
 		}
 		return nil
 	},
-	"image-id":                  func(r versionRow) []string { return stringValue(ptr.Val(r.data.ImageId)) },
-	"instance-type":             func(r versionRow) []string { return stringValue(ptr.Val(r.data.InstanceType)) },
-	"is-default-version":        func(r versionRow) []string { return boolStr(r.Number == r.template.Default) },
-	"kernel-id":                 func(r versionRow) []string { return stringValue(ptr.Val(r.data.KernelId)) },
-	"license-configuration-arn": noValue[versionRow],
+	"image-id":                  func(r versionRow) []string { return resource.StringValue(ptr.Val(r.data.ImageId)) },
+	"instance-type":             func(r versionRow) []string { return resource.StringValue(ptr.Val(r.data.InstanceType)) },
+	"is-default-version":        func(r versionRow) []string { return resource.BoolValue(r.Number == r.template.Default) },
+	"kernel-id":                 func(r versionRow) []string { return resource.StringValue(ptr.Val(r.data.KernelId)) },
+	"license-configuration-arn": resource.NoValue[versionRow],
 	"network-card-index": func(r versionRow) (out []string) {
 		for _, n := range r.data.NetworkInterfaces {
 			if n.NetworkCardIndex != nil {
-				out = append(out, intStr(*n.NetworkCardIndex)...)
+				out = append(out, resource.IntValue(*n.NetworkCardIndex)...)
 			}
 		}
 		return out
 	},
-	"ram-disk-id": func(r versionRow) []string { return stringValue(ptr.Val(r.data.RamDiskId)) },
+	"ram-disk-id": func(r versionRow) []string { return resource.StringValue(ptr.Val(r.data.RamDiskId)) },
 }}
 
 func ofMetadata(get func(*gen.LaunchTemplateInstanceMetadataOptions) *string) func(versionRow) []string {
@@ -66,7 +67,7 @@ func ofMetadata(get func(*gen.LaunchTemplateInstanceMetadataOptions) *string) fu
 		if r.data.MetadataOptions == nil {
 			return nil
 		}
-		return stringValue(ptr.Val(get(r.data.MetadataOptions)))
+		return resource.StringValue(ptr.Val(get(r.data.MetadataOptions)))
 	}
 }
 
@@ -161,7 +162,7 @@ func versionsOfAll(c *action.Call, versions []string) (iter.Seq[versionRow], str
 		if said != latestVersion && said != defaultVersion {
 			return nil, "", apierr.New("InvalidParameterCombination", "Of all launch templates only the versions %s and %s can be described.", latestVersion, defaultVersion)
 		}
-		for t := range ownedRows(store.LaunchTemplates)(c) {
+		for t := range resource.OwnedRows(store.LaunchTemplates)(c) {
 			v, err := findVersion(c, t, &said)
 			if err != nil {
 				return nil, "", err

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -59,13 +60,13 @@ func (a *API) getMetadataDefaults(c *action.Call, _ *gen.GetInstanceMetadataDefa
 }
 
 func checkMetadataDefaults(in *gen.ModifyInstanceMetadataDefaultsRequest) error {
-	if err := oneOf("httpTokens", in.HttpTokens, "optional", "required", noPreference); err != nil {
+	if err := resource.CheckOneOf("httpTokens", in.HttpTokens, "optional", "required", noPreference); err != nil {
 		return err
 	}
-	if err := oneOf("httpEndpoint", in.HttpEndpoint, "enabled", "disabled", noPreference); err != nil {
+	if err := resource.CheckOneOf("httpEndpoint", in.HttpEndpoint, "enabled", "disabled", noPreference); err != nil {
 		return err
 	}
-	if err := oneOf("instanceMetadataTags", in.InstanceMetadataTags, "enabled", "disabled", noPreference); err != nil {
+	if err := resource.CheckOneOf("instanceMetadataTags", in.InstanceMetadataTags, "enabled", "disabled", noPreference); err != nil {
 		return err
 	}
 	if hops := in.HttpPutResponseHopLimit; hops != nil && *hops != -1 && (*hops < 1 || *hops > 64) {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,14 +23,7 @@ func (a *API) registerPlacement(r *wire.Registry[*action.Call]) {
 	a.registerCapacityReservations(r)
 }
 
-// The tenancies of instances.
-const (
-	tenancyDefault   = "default"
-	tenancyDedicated = "dedicated"
-	tenancyHost      = "host"
-)
-
-func tenancy(p model.Placement) string  { return cmp.Or(p.Tenancy, tenancyDefault) }
+func tenancy(p model.Placement) string  { return cmp.Or(p.Tenancy, resource.TenancyDefault) }
 func affinity(p model.Placement) string { return cmp.Or(p.Affinity, "default") }
 
 // resolvePlacement reads what a launch asks of the hosts.
@@ -55,8 +49,8 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 		p.HostID, p.Partition = ptr.Val(in.HostId), int(ptr.Val(in.PartitionNumber))
 	}
 	if p.Tenancy == "" && p.HostID == "" && len(l.nics) > 0 && l.nics[0].subnet != nil {
-		if v := store.VPCs.Get(c, l.nics[0].subnet.VPC); v != nil && v.Tenancy == tenancyDedicated {
-			p.Tenancy = tenancyDedicated
+		if v := store.VPCs.Get(c, l.nics[0].subnet.VPC); v != nil && v.Tenancy == resource.TenancyDedicated {
+			p.Tenancy = resource.TenancyDedicated
 		}
 	}
 	if p, err = reservationWish(c, p, l.in.CapacityReservationSpecification); err != nil {
@@ -68,7 +62,7 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 // checkPlacement checks the parts of a placement against each other.
 func checkPlacement(c *action.Call, p *model.Placement) error {
 	if p.HostID != "" {
-		d, err := require(c, dedicatedHostKind, store.DedicatedHosts, p.HostID)
+		d, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, p.HostID)
 		switch {
 		case err != nil:
 			return err
@@ -76,15 +70,15 @@ func checkPlacement(c *action.Call, p *model.Placement) error {
 			return apierr.New("InvalidHostState", "The Dedicated Host '%s' is %s, not available.", d.ID, hostState(c, d))
 		}
 		if p.Tenancy == "" {
-			p.Tenancy = tenancyHost
+			p.Tenancy = resource.TenancyHost
 		}
 	}
-	if p.Tenancy != tenancyHost && (p.HostID != "" || p.Affinity == "host") {
+	if p.Tenancy != resource.TenancyHost && (p.HostID != "" || p.Affinity == "host") {
 		return apierr.New("InvalidParameterCombination", "A host ID and affinity need the tenancy 'host', not '%s'.", tenancy(*p))
 	}
 	g := store.PlacementGroups.Get(c, p.GroupID)
 	switch {
-	case g != nil && p.Tenancy == tenancyHost:
+	case g != nil && p.Tenancy == resource.TenancyHost:
 		return apierr.New("InvalidParameterCombination", "Instances with the tenancy 'host' cannot be in a placement group.")
 	case p.Partition != 0 && (g == nil || g.Strategy != groupPartition):
 		return apierr.New("InvalidParameterCombination", "A partition number needs a placement group with the strategy 'partition'.")
@@ -98,9 +92,9 @@ func checkPlacement(c *action.Call, p *model.Placement) error {
 func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *InstanceType, zones []string) (scheduler.Request, error) {
 	r := scheduler.Request{Account: c.Account, Zones: zones, Arch: instanceType.Arch, Accel: instanceType.Accel, VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: 1, Max: 1}
 	switch p.Tenancy {
-	case tenancyDedicated:
+	case resource.TenancyDedicated:
 		r.Tenancy = scheduler.Dedicated
-	case tenancyHost:
+	case resource.TenancyHost:
 		r.Tenancy = scheduler.OnHost
 		if r.Hosts = hostsFor(c, p, instanceType); len(r.Hosts) == 0 {
 			return r, apierr.New("IncompatibleHostRequirements", "There is no Dedicated Host on which an instance of the type %s can be started: allocate one of that type, with auto-placement unless it is named.", instanceType.Name)
@@ -118,7 +112,7 @@ func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *
 // noRoom is the error for a request that the scheduler refused.
 func noRoom(p model.Placement, instanceType string, zones []string, why scheduler.Explanation) error {
 	switch {
-	case p.Tenancy == tenancyHost:
+	case p.Tenancy == resource.TenancyHost:
 		return apierr.New("InsufficientCapacityOnHost", "There is not enough capacity on the Dedicated Host to launch or start the instance: %s.", why)
 	case p.Target != "":
 		return reservationExceeded(p.Target)
@@ -145,7 +139,7 @@ func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlac
 		return nil, err
 	}
 	if in.HostId != nil {
-		if _, err := require(c, dedicatedHostKind, store.DedicatedHosts, *in.HostId); err != nil {
+		if _, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, *in.HostId); err != nil {
 			return nil, err
 		}
 	}
@@ -153,11 +147,11 @@ func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlac
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
 	}
 	if in.Tenancy != nil && *in.Tenancy != tenancy(*p) {
-		if *in.Tenancy == tenancyDefault || tenancy(*p) == tenancyDefault {
+		if *in.Tenancy == resource.TenancyDefault || tenancy(*p) == resource.TenancyDefault {
 			return nil, apierr.New("InvalidTenancy", "The tenancy of the instance '%s' cannot be changed from %s to %s.", i.ID, tenancy(*p), *in.Tenancy)
 		}
 		p.Tenancy = *in.Tenancy
-		if p.Tenancy != tenancyHost {
+		if p.Tenancy != resource.TenancyHost {
 			p.HostID, p.Affinity = "", ""
 		}
 	}
@@ -212,7 +206,7 @@ func toPlacement(i *instanceRow) *gen.Placement {
 		return out
 	}
 	out.Tenancy = new(tenancy(p))
-	if p.Tenancy == tenancyHost {
+	if p.Tenancy == resource.TenancyHost {
 		out.Affinity, out.HostId = new(affinity(p)), ptr.NonZero(onDedicatedHost(i))
 	}
 	if g := store.PlacementGroups.Get(i.r, p.GroupID); g != nil {
@@ -238,19 +232,19 @@ func onDedicatedHost(i *instanceRow) string {
 func placementFields() map[string]instanceField {
 	hosted := func(v func(*instanceRow) string) instanceField {
 		return func(i *instanceRow) []string {
-			if i.Placement.Tenancy != tenancyHost {
+			if i.Placement.Tenancy != resource.TenancyHost {
 				return nil
 			}
-			return stringValue(v(i))
+			return resource.StringValue(v(i))
 		}
 	}
 	return map[string]instanceField{
-		"tenancy":  func(i *instanceRow) []string { return stringValue(tenancy(i.Placement)) },
+		"tenancy":  func(i *instanceRow) []string { return resource.StringValue(tenancy(i.Placement)) },
 		"affinity": hosted(func(i *instanceRow) string { return affinity(i.Placement) }),
 		"host-id":  hosted(onDedicatedHost),
 		"placement-group-name": func(i *instanceRow) []string {
 			if g := store.PlacementGroups.Get(i.r, i.Placement.GroupID); g != nil {
-				return stringValue(g.Name)
+				return resource.StringValue(g.Name)
 			}
 			return nil
 		},
@@ -258,16 +252,16 @@ func placementFields() map[string]instanceField {
 			if i.Placement.Partition == 0 {
 				return nil
 			}
-			return intStr(i.Placement.Partition)
+			return resource.IntValue(i.Placement.Partition)
 		},
-		"capacity-reservation-id": func(i *instanceRow) []string { return stringValue(inReservation(i)) },
+		"capacity-reservation-id": func(i *instanceRow) []string { return resource.StringValue(inReservation(i)) },
 		"capacity-reservation-specification.capacity-reservation-preference": func(i *instanceRow) []string {
 			if i.Placement.Target != "" {
 				return nil
 			}
-			return stringValue(cmp.Or(i.Placement.Preference, "open"))
+			return resource.StringValue(cmp.Or(i.Placement.Preference, "open"))
 		},
-		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-id": func(i *instanceRow) []string { return stringValue(i.Placement.Target) },
+		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-id": func(i *instanceRow) []string { return resource.StringValue(i.Placement.Target) },
 	}
 }
 

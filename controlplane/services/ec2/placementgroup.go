@@ -2,7 +2,6 @@ package ec2
 
 import (
 	"errors"
-	"fmt"
 	"iter"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -42,7 +42,7 @@ func (a *API) registerPlacementGroups(r *wire.Registry[*action.Call]) {
 
 func checkCreateGroup(in *gen.CreatePlacementGroupRequest) error {
 	if ptr.Val(in.GroupName) == "" {
-		return missing("GroupName")
+		return resource.MissingParameter("GroupName")
 	}
 	if err := checkKeyName(in.GroupName); err != nil {
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter groupName is invalid: up to 255 ASCII characters are allowed, without spaces at the ends.", apierr.Clip(*in.GroupName))
@@ -60,7 +60,7 @@ func checkCreateGroup(in *gen.CreatePlacementGroupRequest) error {
 }
 
 func (a *API) createPlacementGroup(c *action.Call, in *gen.CreatePlacementGroupRequest) (*gen.CreatePlacementGroupResult, error) {
-	tags, err := parseTagSpecs(in.TagSpecifications, "placement-group")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "placement-group")
 	if err != nil {
 		return nil, err
 	}
@@ -97,10 +97,10 @@ func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 		}
 		return g, nil
 	}
-	if err := placementGroupKind.check(id); err != nil {
+	if err := resource.PlacementGroupKind.Check(id); err != nil {
 		return nil, err
 	}
-	if g, ok := ownedByID(store.PlacementGroups)(c, id); ok {
+	if g, ok := resource.OwnedByID(store.PlacementGroups)(c, id); ok {
 		return g, nil
 	}
 	return nil, noGroup(id)
@@ -122,12 +122,12 @@ func (a *API) deletePlacementGroup(c *action.Call, in *gen.DeletePlacementGroupR
 var placementGroupFilters = wire.FilterTable[*model.PlacementGroup]{
 	Tags: func(g *model.PlacementGroup) map[string]string { return g.Tags },
 	Fields: map[string]func(*model.PlacementGroup) []string{
-		"group-arn":    func(g *model.PlacementGroup) []string { return stringValue(groupARN(g)) },
-		"group-id":     func(g *model.PlacementGroup) []string { return stringValue(g.ID) },
-		"group-name":   func(g *model.PlacementGroup) []string { return stringValue(g.Name) },
-		"spread-level": func(g *model.PlacementGroup) []string { return stringValue(g.SpreadLevel) },
-		"state":        always[*model.PlacementGroup]("available"),
-		"strategy":     func(g *model.PlacementGroup) []string { return stringValue(g.Strategy) },
+		"group-arn":    func(g *model.PlacementGroup) []string { return resource.StringValue(groupARN(g)) },
+		"group-id":     func(g *model.PlacementGroup) []string { return resource.StringValue(g.ID) },
+		"group-name":   func(g *model.PlacementGroup) []string { return resource.StringValue(g.Name) },
+		"spread-level": func(g *model.PlacementGroup) []string { return resource.StringValue(g.SpreadLevel) },
+		"state":        resource.ConstantValue[*model.PlacementGroup]("available"),
+		"strategy":     func(g *model.PlacementGroup) []string { return resource.StringValue(g.Strategy) },
 	},
 }
 
@@ -156,7 +156,7 @@ func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementG
 	}
 	all := iter.Seq[*model.PlacementGroup](slices.Values(named))
 	if len(in.GroupNames)+len(in.GroupIds) == 0 {
-		all = ownedRows(store.PlacementGroups)(c)
+		all = resource.OwnedRows(store.PlacementGroups)(c)
 	}
 	out := &gen.DescribePlacementGroupsResult{PlacementGroups: []*gen.PlacementGroup{}}
 	for g := range all {
@@ -168,13 +168,13 @@ func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementG
 }
 
 func groupARN(g *model.PlacementGroup) string {
-	return fmt.Sprintf("arn:aws:ec2:%s:%s:placement-group/%s", g.Region, g.Account, g.Name)
+	return g.ARNOf("ec2", "placement-group/"+g.Name)
 }
 
 func toPlacementGroup(g *model.PlacementGroup) *gen.PlacementGroup {
 	out := &gen.PlacementGroup{
 		GroupId: &g.ID, GroupName: &g.Name, State: new("available"), Strategy: &g.Strategy, GroupArn: new(groupARN(g)),
-		SpreadLevel: ptr.NonZero(g.SpreadLevel), Tags: tagsOrEmpty(g.Tags),
+		SpreadLevel: ptr.NonZero(g.SpreadLevel), Tags: resource.TagsOrEmpty(g.Tags),
 	}
 	if g.Partitions > 0 {
 		out.PartitionCount = new(int64(g.Partitions))

@@ -126,7 +126,7 @@ func (t *TypeTable) vcpus(r store.Reader, account, region string, class *vcpuCla
 // reservations, and elsewhere.
 func (a *API) vcpuRoom(c *action.Call, instanceType string) (inSlots, elsewhere, limit int) {
 	class := classOf(instanceType)
-	if limit = a.limit(c, class.quota()); limit == quota.Unlimited {
+	if limit = a.cloud.Limit(c, class.quota()); limit == quota.Unlimited {
 		return limit, limit, limit
 	}
 	running, reserved := a.deps.Types.vcpus(c, c.Account, c.Region, class)
@@ -192,7 +192,7 @@ func (a *API) moreVCPUs(c *action.Call, instanceType string, vcpus int) error {
 
 // gibRoom returns how many GiB more of a type of volume the caller may have.
 func (a *API) gibRoom(c *action.Call, kind string) (room, limit int) {
-	if limit = a.limit(c, quotaGiB(kind)); limit == quota.Unlimited {
+	if limit = a.cloud.Limit(c, quotaGiB(kind)); limit == quota.Unlimited {
 		return limit, limit
 	}
 	return limit - store.VolumeGiB(c, c.Account, c.Region, kind), limit
@@ -212,7 +212,7 @@ func (a *API) moreGiB(c *action.Call, kind string, gib int) error {
 
 // moreSnapshots refuses snapshots that the account's quota does not allow.
 func (a *API) moreSnapshots(c *action.Call, n int) error {
-	return a.within(c, quotaSnapshots, store.Snapshots.Count(c, "owner", store.Key(c.Account, c.Region)), n)
+	return a.cloud.CheckQuota(c, quotaSnapshots, store.Snapshots.Count(c, "owner", store.Key(c.Account, c.Region)), n)
 }
 
 // Usage returns how much an account has of a quota in a region, for those that count its things

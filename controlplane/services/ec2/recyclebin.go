@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -24,13 +25,13 @@ func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
 }
 
 // binListing lists the caller's things that are in the recycle bin.
-func binListing[R any](listed string, kind idKind, t *store.Table[R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *listing[*R] {
+func binListing[R any](listed string, kind resource.IDKind, t *store.Table[R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
 	own := func(c *action.Call, r *R) bool {
 		return r != nil && bin(r).Holds() && owned(r).OwnedBy(c.Account, c.Region)
 	}
-	return &listing[*R]{
-		action: listed, kind: kind, id: id, limits: wire.PageLimits{Min: 5, Max: 1000},
-		rows: func(c *action.Call) iter.Seq[*R] {
+	return &resource.Listing[*R]{
+		Action: listed, Kind: kind, ID: id, Limits: wire.PageLimits{Min: 5, Max: 1000},
+		Rows: func(c *action.Call) iter.Seq[*R] {
 			return func(yield func(*R) bool) {
 				for r := range t.By(c, "binned", store.InBin) {
 					if own(c, r) && !yield(r) {
@@ -39,39 +40,39 @@ func binListing[R any](listed string, kind idKind, t *store.Table[R], id func(*R
 				}
 			}
 		},
-		get: func(c *action.Call, id string) (*R, bool) { r := t.Get(c, id); return r, own(c, r) },
+		Get: func(c *action.Call, id string) (*R, bool) { r := t.Get(c, id); return r, own(c, r) },
 	}
 }
 
 var (
-	binnedSnapshots = binListing("ListSnapshotsInRecycleBin", snapshotKind, store.Snapshots, func(s *model.Snapshot) string { return s.ID },
+	binnedSnapshots = binListing("ListSnapshotsInRecycleBin", resource.SnapshotKind, store.Snapshots, func(s *model.Snapshot) string { return s.ID },
 		func(s *model.Snapshot) model.Owned { return s.Owned }, func(s *model.Snapshot) model.Bin { return s.Bin })
-	binnedImages = binListing("ListImagesInRecycleBin", imageKind, store.Images, func(i *model.Image) string { return i.ID },
+	binnedImages = binListing("ListImagesInRecycleBin", resource.ImageKind, store.Images, func(i *model.Image) string { return i.ID },
 		func(i *model.Image) model.Owned { return i.Owned }, func(i *model.Image) model.Bin { return i.Bin })
-	binnedVolumes = binListing("ListVolumesInRecycleBin", volumeKind, store.Volumes, volumes.id,
+	binnedVolumes = binListing("ListVolumesInRecycleBin", resource.VolumeKind, store.Volumes, volumes.ID,
 		func(v *model.Volume) model.Owned { return v.Owned }, func(v *model.Volume) model.Bin { return v.Bin })
 )
 
 func listBinnedSnapshots(c *action.Call, in *gen.ListSnapshotsInRecycleBinRequest) (*gen.ListSnapshotsInRecycleBinResult, error) {
-	rows, next, err := binnedSnapshots.page(c, selection{IDs: in.SnapshotIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := binnedSnapshots.Page(c, resource.Selection{IDs: in.SnapshotIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.ListSnapshotsInRecycleBinResult{Snapshots: described(rows, func(s *model.Snapshot) *gen.SnapshotRecycleBinInfo {
+	return &gen.ListSnapshotsInRecycleBinResult{Snapshots: resource.Convert(rows, func(s *model.Snapshot) *gen.SnapshotRecycleBinInfo {
 		return &gen.SnapshotRecycleBinInfo{SnapshotId: &s.ID, RecycleBinEnterTime: &s.Bin.Entered, RecycleBinExitTime: &s.Bin.Leaves, Description: &s.Description, VolumeId: &s.Volume}
 	}), NextToken: next}, nil
 }
 
 func restoreBinnedSnapshot(c *action.Call, in *gen.RestoreSnapshotFromRecycleBinRequest) (*gen.RestoreSnapshotFromRecycleBinResult, error) {
 	if in.SnapshotId == nil {
-		return nil, missing("snapshotId")
+		return nil, resource.MissingParameter("snapshotId")
 	}
-	if err := snapshotKind.check(*in.SnapshotId); err != nil {
+	if err := resource.SnapshotKind.Check(*in.SnapshotId); err != nil {
 		return nil, err
 	}
-	s, ok := binnedSnapshots.get(c, *in.SnapshotId)
+	s, ok := binnedSnapshots.Get(c, *in.SnapshotId)
 	if !ok {
-		return nil, snapshotKind.missing(*in.SnapshotId)
+		return nil, resource.SnapshotKind.NotFound(*in.SnapshotId)
 	}
 	next := *s
 	next.Bin = model.Bin{}
@@ -83,23 +84,23 @@ func restoreBinnedSnapshot(c *action.Call, in *gen.RestoreSnapshotFromRecycleBin
 }
 
 func listBinnedImages(c *action.Call, in *gen.ListImagesInRecycleBinRequest) (*gen.ListImagesInRecycleBinResult, error) {
-	rows, next, err := binnedImages.page(c, selection{IDs: in.ImageIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := binnedImages.Page(c, resource.Selection{IDs: in.ImageIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.ListImagesInRecycleBinResult{Images: described(rows, func(i *model.Image) *gen.ImageRecycleBinInfo {
+	return &gen.ListImagesInRecycleBinResult{Images: resource.Convert(rows, func(i *model.Image) *gen.ImageRecycleBinInfo {
 		return &gen.ImageRecycleBinInfo{ImageId: &i.ID, Name: &i.Name, Description: &i.Description, RecycleBinEnterTime: &i.Bin.Entered, RecycleBinExitTime: &i.Bin.Leaves}
 	}), NextToken: next}, nil
 }
 
 func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinRequest) (*gen.RestoreImageFromRecycleBinResult, error) {
 	if in.ImageId == nil {
-		return nil, missing("imageId")
+		return nil, resource.MissingParameter("imageId")
 	}
-	if err := imageKind.check(*in.ImageId); err != nil {
+	if err := resource.ImageKind.Check(*in.ImageId); err != nil {
 		return nil, err
 	}
-	i, ok := binnedImages.get(c, *in.ImageId)
+	i, ok := binnedImages.Get(c, *in.ImageId)
 	if !ok {
 		return nil, noImage(*in.ImageId)
 	}
@@ -118,11 +119,11 @@ func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinReques
 }
 
 func listBinnedVolumes(c *action.Call, in *gen.ListVolumesInRecycleBinRequest) (*gen.ListVolumesInRecycleBinResult, error) {
-	rows, next, err := binnedVolumes.page(c, selection{IDs: in.VolumeIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := binnedVolumes.Page(c, resource.Selection{IDs: in.VolumeIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.ListVolumesInRecycleBinResult{Volumes: described(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
+	return &gen.ListVolumesInRecycleBinResult{Volumes: resource.Convert(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
 		shown := toVolume(v)
 		return &gen.VolumeRecycleBinInfo{
 			VolumeId: &v.ID, VolumeType: &v.Type, State: shown.State, Size: shown.Size, Iops: shown.Iops, Throughput: shown.Throughput, AvailabilityZone: &v.Zone,
@@ -132,7 +133,7 @@ func listBinnedVolumes(c *action.Call, in *gen.ListVolumesInRecycleBinRequest) (
 }
 
 func restoreBinnedVolume(c *action.Call, in *gen.RestoreVolumeFromRecycleBinRequest) (*gen.RestoreVolumeFromRecycleBinResult, error) {
-	found, err := binnedVolumes.named(c, []string{*in.VolumeId})
+	found, err := binnedVolumes.ByIDs(c, []string{*in.VolumeId})
 	if err != nil {
 		return nil, err
 	}

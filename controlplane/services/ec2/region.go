@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -22,9 +23,9 @@ const notOptIn = "opt-in-not-required"
 
 var regionFilters = wire.FilterTable[Region]{
 	Fields: map[string]func(Region) []string{
-		"endpoint":      func(r Region) []string { return stringValue(r.Endpoint) },
-		"opt-in-status": always[Region](notOptIn),
-		"region-name":   func(r Region) []string { return stringValue(r.Name) },
+		"endpoint":      func(r Region) []string { return resource.StringValue(r.Endpoint) },
+		"opt-in-status": resource.ConstantValue[Region](notOptIn),
+		"region-name":   func(r Region) []string { return resource.StringValue(r.Name) },
 	},
 }
 
@@ -34,7 +35,7 @@ func (a *API) describeRegions(_ *action.Call, in *gen.DescribeRegionsRequest) (*
 		return nil, err
 	}
 	for _, name := range in.RegionNames {
-		if a.region(name) == nil {
+		if a.cloud.Region(name) == nil {
 			return nil, apierr.New("InvalidParameterValue", "Invalid region ( %s ) provided.", apierr.Clip(name))
 		}
 	}
@@ -55,20 +56,20 @@ type zoneRow struct {
 
 var zoneFilters = wire.FilterTable[zoneRow]{
 	Fields: map[string]func(zoneRow) []string{
-		"group-long-name":      noValue[zoneRow],
-		"group-name":           func(z zoneRow) []string { return stringValue(z.region) },
-		"message":              noValue[zoneRow],
-		"network-border-group": func(z zoneRow) []string { return stringValue(z.region) },
-		"opt-in-status":        always[zoneRow](notOptIn),
-		"parent-zone-id":       noValue[zoneRow],
-		"parent-zone-name":     noValue[zoneRow],
-		"parentZoneId":         noValue[zoneRow],
-		"parentZoneName":       noValue[zoneRow],
-		"region-name":          func(z zoneRow) []string { return stringValue(z.region) },
-		"state":                always[zoneRow]("available"),
-		"zone-id":              func(z zoneRow) []string { return stringValue(z.ID) },
-		"zone-name":            func(z zoneRow) []string { return stringValue(z.Name) },
-		"zone-type":            always[zoneRow]("availability-zone"),
+		"group-long-name":      resource.NoValue[zoneRow],
+		"group-name":           func(z zoneRow) []string { return resource.StringValue(z.region) },
+		"message":              resource.NoValue[zoneRow],
+		"network-border-group": func(z zoneRow) []string { return resource.StringValue(z.region) },
+		"opt-in-status":        resource.ConstantValue[zoneRow](notOptIn),
+		"parent-zone-id":       resource.NoValue[zoneRow],
+		"parent-zone-name":     resource.NoValue[zoneRow],
+		"parentZoneId":         resource.NoValue[zoneRow],
+		"parentZoneName":       resource.NoValue[zoneRow],
+		"region-name":          func(z zoneRow) []string { return resource.StringValue(z.region) },
+		"state":                resource.ConstantValue[zoneRow]("available"),
+		"zone-id":              func(z zoneRow) []string { return resource.StringValue(z.ID) },
+		"zone-name":            func(z zoneRow) []string { return resource.StringValue(z.Name) },
+		"zone-type":            resource.ConstantValue[zoneRow]("availability-zone"),
 	},
 }
 
@@ -78,7 +79,7 @@ func (a *API) describeAvailabilityZones(c *action.Call, in *gen.DescribeAvailabi
 		return nil, err
 	}
 	var zones []Zone
-	if r := a.region(c.Region); r != nil {
+	if r := a.cloud.Region(c.Region); r != nil {
 		zones = r.Zones
 	}
 	if err := unknownZones(in.ZoneNames, zones, func(z Zone) string { return z.Name }); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,7 +39,7 @@ const maxDescription = 255
 
 func checkCreateSnapshot(in *gen.CreateSnapshotRequest) error {
 	if in.VolumeId == nil {
-		return missing("volumeId")
+		return resource.MissingParameter("volumeId")
 	}
 	if err := checkSnapshotDescription(in.Description); err != nil {
 		return err
@@ -46,7 +47,7 @@ func checkCreateSnapshot(in *gen.CreateSnapshotRequest) error {
 	if in.OutpostArn != nil {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	return err
 }
 
@@ -61,11 +62,11 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 	if err := checkCreateSnapshot(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	if err != nil {
 		return nil, err
 	}
-	v, err := require(c, volumeKind, store.Volumes, *in.VolumeId)
+	v, err := resource.Require(c, resource.VolumeKind, store.Volumes, *in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
@@ -129,14 +130,14 @@ func notInBackup(s *model.Snapshot, change string) error {
 // ownSnapshot returns one of the caller's, or says that there is none.
 func ownSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	if id == nil {
-		return nil, missing("snapshotId")
+		return nil, resource.MissingParameter("snapshotId")
 	}
-	if err := snapshotKind.check(*id); err != nil {
+	if err := resource.SnapshotKind.Check(*id); err != nil {
 		return nil, err
 	}
 	s, ok := snapshotByID(c, *id)
 	if !ok {
-		return nil, snapshotKind.missing(*id)
+		return nil, resource.SnapshotKind.NotFound(*id)
 	}
 	return s, nil
 }
@@ -173,7 +174,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 	out := []*gen.DeleteSnapshotReturnCode{}
 	for _, id := range i.Snapshots() {
 		code := "success"
-		switch s, ok := ownedByID(store.Snapshots)(c, id); {
+		switch s, ok := resource.OwnedByID(store.Snapshots)(c, id); {
 		case imageWith(c, id) != nil, ok && s.Backup != "":
 			code = "skipped"
 		case ok && s.Locked(c.Now()):
@@ -188,28 +189,28 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 	return out, nil
 }
 
-var snapshotListing = &listing[*model.Snapshot]{
-	action: "DescribeSnapshots",
-	kind:   snapshotKind,
-	rows:   snapshots,
-	get:    visibleSnapshot,
-	id:     func(s *model.Snapshot) string { return s.ID },
-	limits: wire.PageLimits{Min: 5, Max: 1000},
-	filters: wire.FilterTable[*model.Snapshot]{
+var snapshotListing = &resource.Listing[*model.Snapshot]{
+	Action: "DescribeSnapshots",
+	Kind:   resource.SnapshotKind,
+	Rows:   snapshots,
+	Get:    visibleSnapshot,
+	ID:     func(s *model.Snapshot) string { return s.ID },
+	Limits: wire.PageLimits{Min: 5, Max: 1000},
+	Filters: wire.FilterTable[*model.Snapshot]{
 		Tags: func(s *model.Snapshot) map[string]string { return s.Tags },
 		Fields: map[string]func(*model.Snapshot) []string{
-			"description":   func(s *model.Snapshot) []string { return stringValue(s.Description) },
-			"encrypted":     func(s *model.Snapshot) []string { return boolStr(s.KMSKey != "") },
-			"owner-alias":   noValue[*model.Snapshot],
-			"owner-id":      func(s *model.Snapshot) []string { return stringValue(s.Account) },
-			"progress":      func(s *model.Snapshot) []string { return stringValue(strconv.Itoa(s.Progress) + "%") },
-			"snapshot-id":   func(s *model.Snapshot) []string { return stringValue(s.ID) },
-			"start-time":    func(s *model.Snapshot) []string { return timeStr(s.Created) },
-			"status":        func(s *model.Snapshot) []string { state, _ := s.Shown(); return stringValue(string(state)) },
-			"storage-tier":  func(s *model.Snapshot) []string { return stringValue(storageTier(s)) },
-			"transfer-type": noValue[*model.Snapshot],
-			"volume-id":     func(s *model.Snapshot) []string { return stringValue(s.Volume) },
-			"volume-size":   func(s *model.Snapshot) []string { return intStr(s.SizeGiB) },
+			"description":   func(s *model.Snapshot) []string { return resource.StringValue(s.Description) },
+			"encrypted":     func(s *model.Snapshot) []string { return resource.BoolValue(s.KMSKey != "") },
+			"owner-alias":   resource.NoValue[*model.Snapshot],
+			"owner-id":      func(s *model.Snapshot) []string { return resource.StringValue(s.Account) },
+			"progress":      func(s *model.Snapshot) []string { return resource.StringValue(strconv.Itoa(s.Progress) + "%") },
+			"snapshot-id":   func(s *model.Snapshot) []string { return resource.StringValue(s.ID) },
+			"start-time":    func(s *model.Snapshot) []string { return resource.TimeValue(s.Created) },
+			"status":        func(s *model.Snapshot) []string { state, _ := s.Shown(); return resource.StringValue(string(state)) },
+			"storage-tier":  func(s *model.Snapshot) []string { return resource.StringValue(storageTier(s)) },
+			"transfer-type": resource.NoValue[*model.Snapshot],
+			"volume-id":     func(s *model.Snapshot) []string { return resource.StringValue(s.Volume) },
+			"volume-size":   func(s *model.Snapshot) []string { return resource.IntValue(s.SizeGiB) },
 		},
 	},
 }
@@ -217,9 +218,9 @@ var snapshotListing = &listing[*model.Snapshot]{
 // snapshots yields the caller's, with those that imported images have: these are no rows.
 func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 	var all []*model.Snapshot
-	all = slices.AppendSeq(all, ownedRows(store.Snapshots)(c))
+	all = slices.AppendSeq(all, resource.OwnedRows(store.Snapshots)(c))
 	seen := map[string]bool{}
-	for i := range ownedRows(store.Images)(c) {
+	for i := range resource.OwnedRows(store.Images)(c) {
 		if s := importedSnapshot(c, i); s != nil && !seen[s.ID] {
 			seen[s.ID] = true
 			all = append(all, s)
@@ -230,10 +231,10 @@ func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 }
 
 func snapshotByID(c *action.Call, id string) (*model.Snapshot, bool) {
-	if s, ok := ownedByID(store.Snapshots)(c, id); ok {
+	if s, ok := resource.OwnedByID(store.Snapshots)(c, id); ok {
 		return s, true
 	}
-	for i := range ownedRows(store.Images)(c) {
+	for i := range resource.OwnedRows(store.Images)(c) {
 		if s := importedSnapshot(c, i); s != nil && s.ID == id {
 			return s, true
 		}
@@ -254,7 +255,7 @@ func importedSnapshot(r store.Reader, i *model.Image) *model.Snapshot {
 
 func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest) (*gen.DescribeSnapshotsResult, error) {
 	l := *snapshotListing
-	l.rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
+	l.Rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
 		return func(yield func(*model.Snapshot) bool) {
 			for s := range visibleSnapshots(c) {
 				if ownedByOne(c, s, in.OwnerIds) && restorableByOne(c, s, in.RestorableByUserIds) && !yield(s) {
@@ -263,11 +264,11 @@ func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest
 			}
 		}
 	}
-	rows, next, err := l.page(c, selection{in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{IDs: in.SnapshotIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeSnapshotsResult{Snapshots: described(rows, toSnapshot), NextToken: next}, nil
+	return &gen.DescribeSnapshotsResult{Snapshots: resource.Convert(rows, toSnapshot), NextToken: next}, nil
 }
 
 func toSnapshot(s *model.Snapshot) *gen.Snapshot {
@@ -275,6 +276,6 @@ func toSnapshot(s *model.Snapshot) *gen.Snapshot {
 	return &gen.Snapshot{
 		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
 		StartTime: &s.Created, State: new(string(state)), StateMessage: ptr.NonZero(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
-		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: toTags(s.Tags),
+		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: resource.ToTags(s.Tags),
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -15,9 +16,9 @@ import (
 func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
 	switch {
 	case in.SourceRegion == nil:
-		return missing("sourceRegion")
+		return resource.MissingParameter("sourceRegion")
 	case in.SourceSnapshotId == nil:
-		return missing("sourceSnapshotId")
+		return resource.MissingParameter("sourceSnapshotId")
 	case in.DestinationOutpostArn != nil:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
 	}
@@ -27,7 +28,7 @@ func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
 	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	return err
 }
 
@@ -36,11 +37,11 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	if err := checkCopySnapshot(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	if err != nil {
 		return nil, err
 	}
-	if err := snapshotKind.check(*in.SourceSnapshotId); err != nil {
+	if err := resource.SnapshotKind.Check(*in.SourceSnapshotId); err != nil {
 		return nil, err
 	}
 	of := store.Snapshots.Get(c, *in.SourceSnapshotId)
@@ -49,7 +50,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 		if s, ok := snapshotByID(c, *in.SourceSnapshotId); ok && *in.SourceRegion == c.Region {
 			return nil, apierr.New("Unsupported", "The snapshot '%s' is an imported image's file, which has no copies: use it as it is.", s.ID)
 		}
-		return nil, snapshotKind.missing(*in.SourceSnapshotId)
+		return nil, resource.SnapshotKind.NotFound(*in.SourceSnapshotId)
 	case of.State != model.SnapshotCompleted:
 		return nil, apierr.New("IncorrectState", "The snapshot '%s' is %s: a copy needs it to be 'completed'.", of.ID, of.State)
 	case of.Tier.Away(c.Now()):
@@ -65,7 +66,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 		return nil, err
 	}
 	c.Made = s.ID
-	return &gen.CopySnapshotResult{SnapshotId: &s.ID, Tags: toTags(s.Tags)}, nil
+	return &gen.CopySnapshotResult{SnapshotId: &s.ID, Tags: resource.ToTags(s.Tags)}, nil
 }
 
 // copyOf has a copy made for the caller. One under another key than its source's has blocks of its own.

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -28,10 +29,10 @@ const maxFastRestores = 50
 // fastRestoresOf returns the snapshots and zones that a request names.
 func (a *API) fastRestoresOf(c *action.Call, zones, snapshots []string) ([]*model.Snapshot, error) {
 	if len(zones) == 0 {
-		return nil, missing("availabilityZone")
+		return nil, resource.MissingParameter("availabilityZone")
 	}
 	if len(snapshots) == 0 {
-		return nil, missing("sourceSnapshotId")
+		return nil, resource.MissingParameter("sourceSnapshotId")
 	}
 	for _, z := range zones {
 		if _, err := a.volumeZone(c, z); err != nil {
@@ -55,7 +56,7 @@ func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotResto
 		return nil, err
 	}
 	have := 0
-	for s := range ownedRows(store.Snapshots)(c) {
+	for s := range resource.OwnedRows(store.Snapshots)(c) {
 		have += len(s.FastRestores)
 	}
 	out := &gen.EnableFastSnapshotRestoresResult{Successful: []*gen.EnableFastSnapshotRestoreSuccessItem{}, Unsuccessful: []*gen.EnableFastSnapshotRestoreErrorItem{}}
@@ -137,18 +138,18 @@ type fastRestore struct {
 
 func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotRestoresRequest) (*gen.DescribeFastSnapshotRestoresResult, error) {
 	zoneID := func(name string) string {
-		for _, z := range a.region(c.Region).Zones {
+		for _, z := range a.cloud.Region(c.Region).Zones {
 			if z.Name == name {
 				return z.ID
 			}
 		}
 		return ""
 	}
-	l := listing[fastRestore]{
-		action: "DescribeFastSnapshotRestores", kind: snapshotKind, id: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, limits: wire.PageLimits{Min: 1, Max: 200},
-		rows: func(c *action.Call) iter.Seq[fastRestore] {
+	l := resource.Listing[fastRestore]{
+		Action: "DescribeFastSnapshotRestores", Kind: resource.SnapshotKind, ID: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, Limits: wire.PageLimits{Min: 1, Max: 200},
+		Rows: func(c *action.Call) iter.Seq[fastRestore] {
 			return func(yield func(fastRestore) bool) {
-				for s := range ownedRows(store.Snapshots)(c) {
+				for s := range resource.OwnedRows(store.Snapshots)(c) {
 					for _, zone := range slices.Sorted(maps.Keys(s.FastRestores)) {
 						if !yield(fastRestore{s, zone}) {
 							return
@@ -157,19 +158,19 @@ func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotR
 				}
 			}
 		},
-		filters: wire.FilterTable[fastRestore]{Fields: map[string]func(fastRestore) []string{
-			"availability-zone":    func(f fastRestore) []string { return stringValue(f.zone) },
-			"availability-zone-id": func(f fastRestore) []string { return stringValue(zoneID(f.zone)) },
-			"owner-id":             func(f fastRestore) []string { return stringValue(f.Account) },
-			"snapshot-id":          func(f fastRestore) []string { return stringValue(f.ID) },
-			"state":                always[fastRestore]("enabled"),
+		Filters: wire.FilterTable[fastRestore]{Fields: map[string]func(fastRestore) []string{
+			"availability-zone":    func(f fastRestore) []string { return resource.StringValue(f.zone) },
+			"availability-zone-id": func(f fastRestore) []string { return resource.StringValue(zoneID(f.zone)) },
+			"owner-id":             func(f fastRestore) []string { return resource.StringValue(f.Account) },
+			"snapshot-id":          func(f fastRestore) []string { return resource.StringValue(f.ID) },
+			"state":                resource.ConstantValue[fastRestore]("enabled"),
 		}},
 	}
-	rows, next, err := l.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeFastSnapshotRestoresResult{FastSnapshotRestores: described(rows, func(f fastRestore) *gen.DescribeFastSnapshotRestoreSuccessItem {
+	return &gen.DescribeFastSnapshotRestoresResult{FastSnapshotRestores: resource.Convert(rows, func(f fastRestore) *gen.DescribeFastSnapshotRestoreSuccessItem {
 		since := f.FastRestores[f.zone]
 		return &gen.DescribeFastSnapshotRestoreSuccessItem{
 			SnapshotId: &f.ID, AvailabilityZone: &f.zone, State: new("enabled"), StateTransitionReason: new(fastRestoreReason), OwnerId: &f.Account,

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,11 +31,11 @@ func checkLockSnapshot(in *gen.LockSnapshotRequest) error {
 	days, coolOff := ptr.Or(in.LockDuration, 1), ptr.Or(in.CoolOffPeriod, 1)
 	switch {
 	case in.SnapshotId == nil:
-		return missing("snapshotId")
+		return resource.MissingParameter("snapshotId")
 	case in.LockMode == nil:
-		return missing("lockMode")
+		return resource.MissingParameter("lockMode")
 	case in.LockDuration == nil && in.ExpirationDate == nil:
-		return missing("lockDuration or expirationDate")
+		return resource.MissingParameter("lockDuration or expirationDate")
 	case in.LockDuration != nil && in.ExpirationDate != nil:
 		return apierr.New("InvalidParameterCombination", "A lock has either a lockDuration or an expirationDate.")
 	case in.CoolOffPeriod != nil && *in.LockMode != model.Compliance:
@@ -122,15 +123,15 @@ func timeOrNil(t time.Time) *time.Time {
 }
 
 func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequest) (*gen.DescribeLockedSnapshotsResult, error) {
-	l := listing[*model.Snapshot]{
-		action: "DescribeLockedSnapshots", kind: snapshotKind, get: snapshotByID, id: snapshotListing.id, limits: wire.PageLimits{Min: 5, Max: 1000},
-		rows: ownedRows(store.Snapshots),
-		filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
-			"lock-state": func(s *model.Snapshot) []string { return stringValue(s.LockState(c.Now())) },
+	l := resource.Listing[*model.Snapshot]{
+		Action: "DescribeLockedSnapshots", Kind: resource.SnapshotKind, Get: snapshotByID, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
+		Rows: resource.OwnedRows(store.Snapshots),
+		Filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
+			"lock-state": func(s *model.Snapshot) []string { return resource.StringValue(s.LockState(c.Now())) },
 		}},
 	}
-	rows := l.rows
-	l.rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
+	rows := l.Rows
+	l.Rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
 		return func(yield func(*model.Snapshot) bool) {
 			for s := range rows(c) {
 				if s.Lock.Mode != "" && !yield(s) {
@@ -139,7 +140,7 @@ func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequ
 			}
 		}
 	}
-	all, next, err := l.page(c, selection{in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken})
+	all, next, err := l.Page(c, resource.Selection{IDs: in.SnapshotIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}

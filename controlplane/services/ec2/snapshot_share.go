@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -23,7 +24,7 @@ func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ResetSnapshotAttribute", Mutates: true, Resource: "snapshot"}, resetSnapshotAttribute)
 	wire.Handle(r, wire.Spec{Name: "EnableSnapshotBlockPublicAccess", Mutates: true, Resource: "account"}, func(c *action.Call, in *gen.EnableSnapshotBlockPublicAccessRequest) (*gen.EnableSnapshotBlockPublicAccessResult, error) {
 		if in.State == nil {
-			return nil, missing("state")
+			return nil, resource.MissingParameter("state")
 		}
 		if *in.State == lifecycle.SharingUnblocked {
 			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter state is invalid: DisableSnapshotBlockPublicAccess does this.", *in.State)
@@ -196,7 +197,7 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 	for _, p := range slices.Concat(add, remove) {
 		switch {
 		case p == nil || p.Group == nil && p.UserId == nil:
-			return nil, nil, missing("UserId or Group")
+			return nil, nil, resource.MissingParameter("UserId or Group")
 		case p.Group != nil && p.UserId != nil:
 			return nil, nil, apierr.New("InvalidParameterCombination", "A permission is for an account or for a group, and not for both.")
 		case p.Group != nil && *p.Group != "all":
@@ -210,7 +211,7 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 
 func describeSnapshotAttribute(c *action.Call, in *gen.DescribeSnapshotAttributeRequest) (*gen.DescribeSnapshotAttributeResult, error) {
 	if in.Attribute == nil {
-		return nil, missing("attribute")
+		return nil, resource.MissingParameter("attribute")
 	}
 	s, err := ownSnapshot(c, in.SnapshotId)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,7 +39,7 @@ func storageTier(s *model.Snapshot) string {
 
 func modifySnapshotTier(c *action.Call, in *gen.ModifySnapshotTierRequest) (*gen.ModifySnapshotTierResult, error) {
 	if in.StorageTier == nil {
-		return nil, missing("storageTier")
+		return nil, resource.MissingParameter("storageTier")
 	}
 	s, err := ownStoredSnapshot(c, in.SnapshotId)
 	if err != nil {
@@ -68,7 +69,7 @@ func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*g
 	case permanent && in.TemporaryRestoreDays != nil:
 		return nil, apierr.New("InvalidParameterCombination", "A restore is permanent or for temporaryRestoreDays, and not both.")
 	case !permanent && in.TemporaryRestoreDays == nil:
-		return nil, missing("temporaryRestoreDays or permanentRestore")
+		return nil, resource.MissingParameter("temporaryRestoreDays or permanentRestore")
 	case !permanent && (days < 1 || days > longestRestore):
 		return nil, apierr.New("InvalidParameterValue", "Value (%d) for parameter temporaryRestoreDays is invalid. Expecting 1 to %d.", days, longestRestore)
 	}
@@ -91,30 +92,30 @@ func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*g
 }
 
 func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusRequest) (*gen.DescribeSnapshotTierStatusResult, error) {
-	l := listing[*model.Snapshot]{
-		action: "DescribeSnapshotTierStatus", kind: snapshotKind, id: snapshotListing.id, limits: wire.PageLimits{Min: 5, Max: 1000},
-		rows: func(c *action.Call) iter.Seq[*model.Snapshot] {
+	l := resource.Listing[*model.Snapshot]{
+		Action: "DescribeSnapshotTierStatus", Kind: resource.SnapshotKind, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
+		Rows: func(c *action.Call) iter.Seq[*model.Snapshot] {
 			return func(yield func(*model.Snapshot) bool) {
-				for s := range ownedRows(store.Snapshots)(c) {
+				for s := range resource.OwnedRows(store.Snapshots)(c) {
 					if s.Tier.Last != "" && !yield(s) {
 						return
 					}
 				}
 			}
 		},
-		filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
-			"last-tiering-operation": func(s *model.Snapshot) []string { return stringValue(s.Tier.Last) },
-			"snapshot-id":            func(s *model.Snapshot) []string { return stringValue(s.ID) },
-			"volume-id":              func(s *model.Snapshot) []string { return stringValue(s.Volume) },
+		Filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
+			"last-tiering-operation": func(s *model.Snapshot) []string { return resource.StringValue(s.Tier.Last) },
+			"snapshot-id":            func(s *model.Snapshot) []string { return resource.StringValue(s.ID) },
+			"volume-id":              func(s *model.Snapshot) []string { return resource.StringValue(s.Volume) },
 		}},
 	}
-	rows, next, err := l.page(c, selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: described(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
+	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: resource.Convert(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
 		return &gen.SnapshotTierStatus{
-			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: toTags(s.Tags), StorageTier: new(storageTier(s)),
+			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: resource.ToTags(s.Tags), StorageTier: new(storageTier(s)),
 			LastTieringStartTime: &s.Tier.LastAt, LastTieringProgress: new(int64(100)), LastTieringOperationStatus: &s.Tier.Last,
 			ArchivalCompleteTime: timeOrNil(s.Tier.Archived), RestoreExpiryTime: restoreEnds(s, c.Now()),
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,7 +39,7 @@ func allBegun(c *action.Call, made string) bool {
 
 func checkCreateSnapshots(in *gen.CreateSnapshotsRequest) error {
 	if in.InstanceSpecification == nil || in.InstanceSpecification.InstanceId == nil {
-		return missing("InstanceSpecification.InstanceId")
+		return resource.MissingParameter("InstanceSpecification.InstanceId")
 	}
 	if err := checkSnapshotDescription(in.Description); err != nil {
 		return err
@@ -46,10 +47,10 @@ func checkCreateSnapshots(in *gen.CreateSnapshotsRequest) error {
 	if in.OutpostArn != nil {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
 	}
-	if err := oneOf("copyTagsFromSource", in.CopyTagsFromSource, "volume"); err != nil {
+	if err := resource.CheckOneOf("copyTagsFromSource", in.CopyTagsFromSource, "volume"); err != nil {
 		return err
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	return err
 }
 
@@ -58,11 +59,11 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 	if err := checkCreateSnapshots(in); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "snapshot")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
 	if err != nil {
 		return nil, err
 	}
-	i, err := require(c, instanceKind, store.Instances, *in.InstanceSpecification.InstanceId)
+	i, err := resource.Require(c, resource.InstanceKind, store.Instances, *in.InstanceSpecification.InstanceId)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +91,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 		c.Made = made.ID
 		out.Snapshots = append(out.Snapshots, &gen.SnapshotInfo{
 			SnapshotId: &made.ID, VolumeId: &made.Volume, VolumeSize: new(int64(made.SizeGiB)), OwnerId: &made.Account, Description: &made.Description,
-			StartTime: &made.Created, State: new(string(made.State)), Progress: new(strconv.Itoa(made.Progress) + "%"), Encrypted: new(made.KMSKey != ""), Tags: toTags(made.Tags),
+			StartTime: &made.Created, State: new(string(made.State)), Progress: new(strconv.Itoa(made.Progress) + "%"), Encrypted: new(made.KMSKey != ""), Tags: resource.ToTags(made.Tags),
 		})
 	}
 	return out, nil
@@ -100,7 +101,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 func chosenVolumes(c *action.Call, i *model.Instance, in *gen.InstanceSpecification) ([]*model.Volume, error) {
 	data := lifecycle.DataVolumes(c, i)
 	for _, id := range in.ExcludeDataVolumeIds {
-		if err := volumeKind.check(id); err != nil {
+		if err := resource.VolumeKind.Check(id); err != nil {
 			return nil, err
 		}
 		if id == i.RootVolume {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -23,15 +24,15 @@ const maxSpotAtOnce, maxSpotRequests = 100, 10_000
 
 const spotProduct = "Linux/UNIX"
 
-var spotRequests = resource[model.SpotRequest, *model.SpotRequest]{
-	name: "spot-instances-request", kind: spotRequestKind, table: store.SpotRequests,
-	id: func(r *model.SpotRequest) string { return r.ID }, tags: func(r *model.SpotRequest) *model.Tags { return &r.Tags },
+var spotRequests = resource.Type[model.SpotRequest, *model.SpotRequest]{
+	Name: "spot-instances-request", Kind: resource.SpotRequestKind, Table: store.SpotRequests,
+	ID: func(r *model.SpotRequest) string { return r.ID }, Tags: func(r *model.SpotRequest) *model.Tags { return &r.Tags },
 }
 
 func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: spotRequests.name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: spotRequests.name}, describeSpotRequests)
-	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: spotRequests.name}, cancelSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: spotRequests.Name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: spotRequests.Name}, describeSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: spotRequests.Name}, cancelSpotRequests)
 	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory", Resource: "*"}, a.describeSpotPrices)
 }
 
@@ -56,13 +57,13 @@ func resolveMarket(c *action.Call, l *launch) (err error) {
 	o := ptr.Val(m.SpotOptions)
 	r := &model.SpotRequest{
 		Owned: c.Owner(), Persistent: ptr.Val(o.SpotInstanceType) == "persistent", Action: ptr.Or(o.InstanceInterruptionBehavior, "terminate"),
-		Until: ptr.Val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.name],
+		Until: ptr.Val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.Name],
 	}
 	r.MaxPrice, _ = strconv.ParseFloat(ptr.Val(o.MaxPrice), 64)
 	switch {
 	case !c.Knows(5):
 		return store.ErrUpgrading
-	case ptr.Or(m.MarketType, "spot") != "spot", ptr.Val(o.BlockDurationMinutes) != 0, r.Action == "hibernate", l.place.Tenancy == tenancyHost, l.place.Target != "":
+	case ptr.Or(m.MarketType, "spot") != "spot", ptr.Val(o.BlockDurationMinutes) != 0, r.Action == "hibernate", l.place.Tenancy == resource.TenancyHost, l.place.Target != "":
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: the one market is Spot, without durations, hibernation, Dedicated Hosts and capacity reservations.")
 	case ptr.Val(o.MaxPrice) != "" && !(r.MaxPrice > 0 && r.MaxPrice < 1e6):
 		return apierr.New("InvalidParameterValue", "Invalid value '%s' for the maximum price. It is a positive number, such as 0.05.", apierr.Clip(*o.MaxPrice))
@@ -71,7 +72,7 @@ func resolveMarket(c *action.Call, l *launch) (err error) {
 	}
 	l.spot, l.place.Preference = r, "none"
 	r.Launch, err = json.Marshal(l.in)
-	return cmp.Or(err, oneOf("spotInstanceType", o.SpotInstanceType, "one-time", "persistent"), oneOf("instanceInterruptionBehavior", &r.Action, "terminate", "stop"))
+	return cmp.Or(err, resource.CheckOneOf("spotInstanceType", o.SpotInstanceType, "one-time", "persistent"), resource.CheckOneOf("instanceInterruptionBehavior", &r.Action, "terminate", "stop"))
 }
 
 // spareRoom returns for how many Spot instances there is room, in those of some zones that have enough at the request's price.
@@ -178,14 +179,14 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 	if err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, spotRequests.name)
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, spotRequests.Name)
 	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0])); err != nil {
 		return nil, err
 	}
 	out := new(gen.RequestSpotInstancesResult)
 	for range n {
 		r := *l.spot
-		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), ptr.Val(in.ValidFrom), tags[spotRequests.name]
+		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), ptr.Val(in.ValidFrom), tags[spotRequests.Name]
 		if err := setSpotStatus(c.Tx, &r, model.SpotOpen, "pending-evaluation", ""); err != nil {
 			return nil, err
 		}
@@ -198,9 +199,9 @@ func cancelSpotRequests(c *action.Call, in *gen.CancelSpotInstanceRequestsReques
 	if len(in.SpotInstanceRequestIds) > maxSpotAtOnce {
 		return nil, apierr.New("InvalidParameterValue", "At most %d requests can be cancelled at once.", maxSpotAtOnce)
 	}
-	rows, _, err := spotListing.page(c, selection{in.SpotInstanceRequestIds, nil, nil, nil})
+	rows, _, err := spotListing.Page(c, resource.Selection{IDs: in.SpotInstanceRequestIds, Filters: nil, MaxResults: nil, NextToken: nil})
 	if err != nil || len(in.SpotInstanceRequestIds) == 0 {
-		return nil, cmp.Or(err, missing("SpotInstanceRequestId"))
+		return nil, cmp.Or(err, resource.MissingParameter("SpotInstanceRequestId"))
 	}
 	out := new(gen.CancelSpotInstanceRequestsResult)
 	for _, row := range rows {

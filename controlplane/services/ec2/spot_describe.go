@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
@@ -52,30 +53,30 @@ func valuesAt(v reflect.Value, path string) (out []string) {
 	case path != "":
 		return valuesAt(v.FieldByName(member), rest)
 	case v.Kind() == reflect.Struct:
-		return timeStr(v.Interface().(time.Time))
+		return resource.TimeValue(v.Interface().(time.Time))
 	default:
 		return []string{fmt.Sprint(v)}
 	}
 	return out
 }
 
-var spotListing = func() *listing[*model.SpotRequest] {
+var spotListing = func() *resource.Listing[*model.SpotRequest] {
 	fields := map[string]func(*model.SpotRequest) []string{"launched-availability-zone-id": func(r *model.SpotRequest) []string {
 		if r.Instance == "" {
 			return nil
 		}
-		return stringValue(model.ZoneID(r.Zone))
+		return resource.StringValue(model.ZoneID(r.Zone))
 	}}
 	for name, path := range spotFilters {
 		fields[name] = func(r *model.SpotRequest) []string { return valuesAt(reflect.ValueOf(toSpotRequest(r)), path) }
 	}
 	tags := func(r *model.SpotRequest) map[string]string { return r.Tags }
-	return spotRequests.listing("DescribeSpotInstanceRequests", wire.FilterTable[*model.SpotRequest]{Fields: fields, Tags: tags}, wire.PageLimits{Min: 5, Max: 1000})
+	return spotRequests.Listing("DescribeSpotInstanceRequests", wire.FilterTable[*model.SpotRequest]{Fields: fields, Tags: tags}, wire.PageLimits{Min: 5, Max: 1000})
 }()
 
 func describeSpotRequests(c *action.Call, in *gen.DescribeSpotInstanceRequestsRequest) (*gen.DescribeSpotInstanceRequestsResult, error) {
-	rows, next, err := spotListing.page(c, selection{in.SpotInstanceRequestIds, in.Filters, in.MaxResults, in.NextToken})
-	return &gen.DescribeSpotInstanceRequestsResult{SpotInstanceRequests: described(rows, toSpotRequest), NextToken: next}, err
+	rows, next, err := spotListing.Page(c, resource.Selection{IDs: in.SpotInstanceRequestIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	return &gen.DescribeSpotInstanceRequestsResult{SpotInstanceRequests: resource.Convert(rows, toSpotRequest), NextToken: next}, err
 }
 
 func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
@@ -85,7 +86,7 @@ func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
 	out := &gen.SpotInstanceRequest{
 		SpotInstanceRequestId: &r.ID, CreateTime: &r.Created, State: &r.State, Status: &gen.SpotInstanceStatus{Code: &r.Code, Message: &r.Message, UpdateTime: &r.Updated},
 		Type: new(map[bool]string{true: "persistent", false: "one-time"}[r.Persistent]), InstanceInterruptionBehavior: &r.Action, ProductDescription: new(spotProduct),
-		LaunchSpecification: alike[gen.LaunchSpecification](run), Tags: tagsOrEmpty(r.Tags),
+		LaunchSpecification: alike[gen.LaunchSpecification](run), Tags: resource.TagsOrEmpty(r.Tags),
 	}
 	for _, id := range run.SecurityGroupIds {
 		out.LaunchSpecification.SecurityGroups = append(out.LaunchSpecification.SecurityGroups, &gen.GroupIdentifier{GroupId: &id})

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -17,10 +18,10 @@ import (
 
 // A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
 
-var spotFleets = resource[model.Fleet, *model.Fleet]{name: "spot-fleet-request", kind: spotFleetKind, table: store.SpotFleets, id: fleets.id, tags: fleets.tags}
+var spotFleets = resource.Type[model.Fleet, *model.Fleet]{Name: "spot-fleet-request", Kind: resource.SpotFleetKind, Table: store.SpotFleets, ID: fleets.ID, Tags: fleets.Tags}
 
 func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
-	name := spotFleets.name
+	name := spotFleets.Name
 	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Mutates: true, Resource: name, Partial: "as CreateFleet, and no load balancers"}, a.requestSpotFleet)
 	wire.Handle(r, wire.Spec{Name: "ModifySpotFleetRequest", Mutates: true, Resource: name}, a.modifySpotFleet)
 	wire.Handle(r, wire.Spec{Name: "CancelSpotFleetRequests", Mutates: true, Resource: name}, cancelSpotFleets)
@@ -98,12 +99,12 @@ func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequ
 
 func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequest) (*gen.RequestSpotFleetResponse, error) {
 	in := new(*request.SpotFleetRequestConfig)
-	tags, err := parseTagSpecs(in.TagSpecifications, spotFleets.name)
-	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[spotFleets.name]}
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, spotFleets.Name)
+	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[spotFleets.Name]}
 	if err := cmp.Or(err, a.setSpotFleet(c, f, in)); err != nil {
 		return nil, err
 	}
-	for other := range ownedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
+	for other := range resource.OwnedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
 		if ptr.Val(in.ClientToken) != "" && ptr.Val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
 			return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &other.ID}, nil
 		}
@@ -116,10 +117,10 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 
 // getSpotFleet returns a copy of one of the caller's.
 func getSpotFleet(c *action.Call, id string) (*model.Fleet, error) {
-	if f, ok := ownedByID(store.SpotFleets)(c, id); ok {
+	if f, ok := resource.OwnedByID(store.SpotFleets)(c, id); ok {
 		return new(*f), nil
 	}
-	return nil, cmp.Or(spotFleetKind.check(id), spotFleetKind.missing(id))
+	return nil, cmp.Or(resource.SpotFleetKind.Check(id), resource.SpotFleetKind.NotFound(id))
 }
 
 func (a *API) modifySpotFleet(c *action.Call, in *gen.ModifySpotFleetRequestRequest) (*gen.ModifySpotFleetRequestResponse, error) {
@@ -165,8 +166,8 @@ func cancelSpotFleets(c *action.Call, in *gen.CancelSpotFleetRequestsRequest) (*
 }
 
 func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest) (*gen.DescribeSpotFleetRequestsResponse, error) {
-	rows, next, err := spotFleets.listing("DescribeSpotFleetRequests", wire.FilterTable[*model.Fleet]{}, wire.PageLimits{Min: 1, Max: 1000}).page(c, selection{in.SpotFleetRequestIds, nil, in.MaxResults, in.NextToken})
-	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: described(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
+	rows, next, err := spotFleets.Listing("DescribeSpotFleetRequests", wire.FilterTable[*model.Fleet]{}, wire.PageLimits{Min: 1, Max: 1000}).Page(c, resource.Selection{IDs: in.SpotFleetRequestIds, Filters: nil, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: resource.Convert(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
 		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
 		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
 		for _, s := range config.LaunchSpecifications {
@@ -182,6 +183,6 @@ func describeSpotFleetInstances(c *action.Call, in *gen.DescribeSpotFleetInstanc
 	if err != nil {
 		return nil, err
 	}
-	rows, next, err := activeInstances(c, "DescribeSpotFleetInstances", f, selection{nil, nil, in.MaxResults, in.NextToken})
+	rows, next, err := activeInstances(c, "DescribeSpotFleetInstances", f, resource.Selection{IDs: nil, Filters: nil, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	return &gen.DescribeSpotFleetInstancesResponse{SpotFleetRequestId: &f.ID, ActiveInstances: rows, NextToken: next}, err
 }

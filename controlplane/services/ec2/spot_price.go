@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -92,16 +93,16 @@ func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistor
 			}
 		}
 	}
-	rows, next, err := (&listing[*gen.SpotPrice]{
-		action: "DescribeSpotPriceHistory", rows: func(*action.Call) iter.Seq[*gen.SpotPrice] { return all }, id: priceKey, limits: wire.PageLimits{Min: 1, Max: 1000},
-		filters: wire.FilterTable[*gen.SpotPrice]{Fields: map[string]func(*gen.SpotPrice) []string{
-			"availability-zone":    func(p *gen.SpotPrice) []string { return stringValue(*p.AvailabilityZone) },
-			"availability-zone-id": func(p *gen.SpotPrice) []string { return stringValue(model.ZoneID(*p.AvailabilityZone)) },
-			"timestamp":            func(p *gen.SpotPrice) []string { return timeStr(*p.Timestamp) },
-			"instance-type":        func(p *gen.SpotPrice) []string { return stringValue(*p.InstanceType) },
-			"spot-price":           func(p *gen.SpotPrice) []string { return stringValue(*p.SpotPrice) },
-			"product-description":  always[*gen.SpotPrice](spotProduct),
+	rows, next, err := (&resource.Listing[*gen.SpotPrice]{
+		Action: "DescribeSpotPriceHistory", Rows: func(*action.Call) iter.Seq[*gen.SpotPrice] { return all }, ID: priceKey, Limits: wire.PageLimits{Min: 1, Max: 1000},
+		Filters: wire.FilterTable[*gen.SpotPrice]{Fields: map[string]func(*gen.SpotPrice) []string{
+			"availability-zone":    func(p *gen.SpotPrice) []string { return resource.StringValue(*p.AvailabilityZone) },
+			"availability-zone-id": func(p *gen.SpotPrice) []string { return resource.StringValue(model.ZoneID(*p.AvailabilityZone)) },
+			"timestamp":            func(p *gen.SpotPrice) []string { return resource.TimeValue(*p.Timestamp) },
+			"instance-type":        func(p *gen.SpotPrice) []string { return resource.StringValue(*p.InstanceType) },
+			"spot-price":           func(p *gen.SpotPrice) []string { return resource.StringValue(*p.SpotPrice) },
+			"product-description":  resource.ConstantValue[*gen.SpotPrice](spotProduct),
 		}},
-	}).page(c, selection{nil, in.Filters, cmp.Or(in.MaxResults, new(int64(1000))), in.NextToken})
+	}).Page(c, resource.Selection{IDs: nil, Filters: in.Filters, MaxResults: cmp.Or(in.MaxResults, new(int64(1000))), NextToken: in.NextToken})
 	return &gen.DescribeSpotPriceHistoryResult{SpotPriceHistory: append([]*gen.SpotPrice{}, rows...), NextToken: next}, err
 }

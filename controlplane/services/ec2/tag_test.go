@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -9,9 +10,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/ec2test"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 )
 
@@ -21,7 +27,7 @@ func tag(key, value string) *gen.Tag { return &gen.Tag{Key: &key, Value: &value}
 func (w *world) tagsText(filters ...*gen.Filter) []string {
 	w.Helper()
 	var out []string
-	for _, t := range must(w, look, w.api.describeTags, &gen.DescribeTagsRequest{Filters: filters}).Tags {
+	for _, t := range ec2test.Must(w, ec2test.Look, w.api.describeTags, &gen.DescribeTagsRequest{Filters: filters}).Tags {
 		out = append(out, fmt.Sprintf("%s %s %s=%s", *t.ResourceType, *t.ResourceId, *t.Key, *t.Value))
 	}
 	return out
@@ -30,31 +36,31 @@ func (w *world) tagsText(filters ...*gen.Filter) []string {
 // oneOfEach returns the id of one resource of each type that can have tags.
 func (w *world) oneOfEach() map[string]string {
 	w.Helper()
-	owned := model.Owned{Account: w.account, Region: w.region}
-	eni := w.eni(w.subnet("eu-central-1a"), "")
+	owned := model.Owned{Account: w.Account, Region: w.Region}
+	eni := w.eni(w.Subnet("eu-central-1a"))
 	var out map[string]string
-	w.update(func(tx *store.Tx) error {
+	w.Update(func(tx *store.Tx) error {
 		out = map[string]string{
 			"network-interface":   eni.ID,
-			"vpc":                 first(store.VPCs.List(tx)).ID,
-			"subnet":              first(store.Subnets.List(tx)).ID,
-			"route-table":         first(store.RouteTables.List(tx)).ID,
-			"internet-gateway":    first(store.InternetGateways.List(tx)).ID,
-			"network-acl":         first(store.NetworkACLs.List(tx)).ID,
-			"dhcp-options":        first(store.DHCPOptions.List(tx)).ID,
-			"security-group":      first(store.SecurityGroups.List(tx)).ID,
-			"security-group-rule": first(store.SecurityRules.List(tx)).ID,
+			"vpc":                 ec2test.First(store.VPCs.List(tx)).ID,
+			"subnet":              ec2test.First(store.Subnets.List(tx)).ID,
+			"route-table":         ec2test.First(store.RouteTables.List(tx)).ID,
+			"internet-gateway":    ec2test.First(store.InternetGateways.List(tx)).ID,
+			"network-acl":         ec2test.First(store.NetworkACLs.List(tx)).ID,
+			"dhcp-options":        ec2test.First(store.DHCPOptions.List(tx)).ID,
+			"security-group":      ec2test.First(store.SecurityGroups.List(tx)).ID,
+			"security-group-rule": ec2test.First(store.SecurityRules.List(tx)).ID,
 		}
 		for _, t := range taggables {
-			if out[t.resourceType] != "" {
+			if out[t.ResourceType] != "" {
 				continue
 			}
-			id := ids.New(t.kind.prefix)
-			if t.kind.prefix == ids.Fleet || t.kind.prefix == ids.SpotFleet {
-				id = t.kind.prefix + "-" + ids.UUID()
+			id := ids.New(t.Kind.Prefix)
+			if t.Kind.Prefix == ids.Fleet || t.Kind.Prefix == ids.SpotFleet {
+				id = t.Kind.Prefix + "-" + ids.UUID()
 			}
-			out[t.resourceType] = id
-			put := reflect.ValueOf(t.table).MethodByName("Put")
+			out[t.ResourceType] = id
+			put := reflect.ValueOf(t.Table).MethodByName("Put")
 			row := reflect.New(put.Type().In(1).Elem())
 			row.Elem().FieldByName("ID").SetString(id)
 			row.Elem().FieldByName("Owned").Set(reflect.ValueOf(owned))
@@ -62,7 +68,7 @@ func (w *world) oneOfEach() map[string]string {
 				p.Requester.Owned = owned
 			}
 			if err, _ := put.Call([]reflect.Value{reflect.ValueOf(tx), row})[0].Interface().(error); err != nil {
-				return fmt.Errorf("%s: %w", t.resourceType, err)
+				return fmt.Errorf("%s: %w", t.ResourceType, err)
 			}
 		}
 		untagged := *eni
@@ -86,18 +92,18 @@ func TestTagsOfEveryResource(t *testing.T) {
 	slices.SortFunc(want, func(x, y string) int {
 		return strings.Compare(strings.SplitN(x, " ", 2)[1], strings.SplitN(y, " ", 2)[1])
 	})
-	must(w, do, w.api.createTags, &gen.CreateTagsRequest{Resources: all, Tags: []*gen.Tag{tag("Name", "x"), {Key: new("empty")}}})
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: all, Tags: []*gen.Tag{tag("Name", "x"), {Key: new("empty")}}})
 	if diff := cmp.Diff(want, w.tagsText()); diff != "" {
 		t.Fatal(diff)
 	}
 	for kind, id := range each {
-		if diff := cmp.Diff([]string{kind + " " + id + " Name=x"}, w.tagsText(append(flt("resource-type", kind), flt("tag:Name", "x")...)...)); diff != "" {
+		if diff := cmp.Diff([]string{kind + " " + id + " Name=x"}, w.tagsText(append(ec2test.Filter("resource-type", kind), ec2test.Filter("tag:Name", "x")...)...)); diff != "" {
 			t.Error(diff)
 		}
 	}
 	var paged []string
 	for token, more := (*string)(nil), true; more; more = token != nil {
-		out := must(w, look, w.api.describeTags, &gen.DescribeTagsRequest{MaxResults: new(int64(5)), NextToken: token})
+		out := ec2test.Must(w, ec2test.Look, w.api.describeTags, &gen.DescribeTagsRequest{MaxResults: new(int64(5)), NextToken: token})
 		for _, tag := range out.Tags {
 			paged = append(paged, fmt.Sprintf("%s %s %s=%s", *tag.ResourceType, *tag.ResourceId, *tag.Key, *tag.Value))
 		}
@@ -106,52 +112,52 @@ func TestTagsOfEveryResource(t *testing.T) {
 	if diff := cmp.Diff(want, paged); diff != "" {
 		t.Error(diff)
 	}
-	must(w, do, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: all, Tags: []*gen.Tag{{Key: new("empty")}}})
-	if got := w.tagsText(flt("key", "empty")...); got != nil {
+	ec2test.Must(w, ec2test.Do, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: all, Tags: []*gen.Tag{{Key: new("empty")}}})
+	if got := w.tagsText(ec2test.Filter("key", "empty")...); got != nil {
 		t.Errorf("left %v", got)
 	}
-	must(w, do, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: all})
+	ec2test.Must(w, ec2test.Do, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: all})
 	if got := w.tagsText(); got != nil {
 		t.Errorf("left %v", got)
 	}
-	if other := w.as("999988887777", testRegion).tagsText(); other != nil {
+	if other := w.as("999988887777", ec2test.Region).tagsText(); other != nil {
 		t.Errorf("another account sees %v", other)
 	}
 }
 
 func TestDescribeTagsFilters(t *testing.T) {
 	w := newWorld(t)
-	vpc, group := w.defaultVPC().ID, w.defaultGroup().ID
-	must(w, do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{vpc}, Tags: []*gen.Tag{tag("Name", "main"), tag("env", "prod")}})
-	must(w, do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: []*gen.Tag{tag("Name", "g*")}})
+	vpc, group := w.DefaultVPC().ID, w.DefaultGroup().ID
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{vpc}, Tags: []*gen.Tag{tag("Name", "main"), tag("env", "prod")}})
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: []*gen.Tag{tag("Name", "g*")}})
 	for _, tt := range []struct {
 		filter *gen.Filter
 		want   int
 	}{
-		{flt("key", "Name")[0], 2},
-		{flt("key", "name")[0], 0},
-		{flt("value", "prod", "main")[0], 2},
-		{flt("value", `g\*`)[0], 1},
-		{flt("resource-id", vpc)[0], 2},
-		{flt("resource-type", "security-group")[0], 1},
-		{flt("resource-type", "instance")[0], 0},
-		{flt("tag:env", "p*")[0], 1},
-		{flt("key", "aws:ec2launchtemplate:id")[0], 0},
+		{ec2test.Filter("key", "Name")[0], 2},
+		{ec2test.Filter("key", "name")[0], 0},
+		{ec2test.Filter("value", "prod", "main")[0], 2},
+		{ec2test.Filter("value", `g\*`)[0], 1},
+		{ec2test.Filter("resource-id", vpc)[0], 2},
+		{ec2test.Filter("resource-type", "security-group")[0], 1},
+		{ec2test.Filter("resource-type", "instance")[0], 0},
+		{ec2test.Filter("tag:env", "p*")[0], 1},
+		{ec2test.Filter("key", "aws:ec2launchtemplate:id")[0], 0},
 	} {
 		if got := w.tagsText(tt.filter); len(got) != tt.want {
 			t.Errorf("%s=%v: %v", *tt.filter.Name, tt.filter.Values, got)
 		}
 	}
-	_, err := look(w, w.api.describeTags, &gen.DescribeTagsRequest{Filters: flt("colour", "red")})
-	wantCode(t, err, "InvalidParameterValue", "no such filter")
-	_, err = look(w, w.api.describeTags, &gen.DescribeTagsRequest{MaxResults: new(int64(1001))})
-	wantCode(t, err, "InvalidParameterValue", "too large a page")
+	_, err := ec2test.Look(w, w.api.describeTags, &gen.DescribeTagsRequest{Filters: ec2test.Filter("colour", "red")})
+	ec2test.WantCode(t, err, "InvalidParameterValue", "no such filter")
+	_, err = ec2test.Look(w, w.api.describeTags, &gen.DescribeTagsRequest{MaxResults: new(int64(1001))})
+	ec2test.WantCode(t, err, "InvalidParameterValue", "too large a page")
 }
 
 func TestCreateTagsErrors(t *testing.T) {
 	w := newWorld(t)
-	vpc := w.defaultVPC().ID
-	foreign := w.as("999988887777", testRegion)
+	vpc := w.DefaultVPC().ID
+	foreign := w.as("999988887777", ec2test.Region)
 	foreign.ensureNetwork("eu-central-1a")
 	many := func(n int) (out []*gen.Tag) {
 		for i := range n {
@@ -185,32 +191,32 @@ func TestCreateTagsErrors(t *testing.T) {
 		{"an unknown group", []string{"sg-0123456789abcdef0"}, ok, "InvalidGroup.NotFound"},
 		{"an unknown volume", []string{"vol-0123456789abcdef0"}, ok, "InvalidVolume.NotFound"},
 		{"an unknown image", []string{"ami-0123456789abcdef0"}, ok, "InvalidAMIID.NotFound"},
-		{"another account's VPC", []string{foreign.defaultVPC().ID}, ok, "InvalidVpcID.NotFound"},
+		{"another account's VPC", []string{foreign.DefaultVPC().ID}, ok, "InvalidVpcID.NotFound"},
 		{"51 tags", []string{vpc}, many(51), "TagLimitExceeded"},
 		{"too many resources", slices.Repeat([]string{vpc}, 1001), ok, "InvalidParameterValue"},
 	} {
-		_, err := do(w, w.api.createTags, &gen.CreateTagsRequest{Resources: tt.resources, Tags: tt.tags})
-		wantCode(t, err, tt.code, tt.reason)
+		_, err := ec2test.Do(w, w.api.createTags, &gen.CreateTagsRequest{Resources: tt.resources, Tags: tt.tags})
+		ec2test.WantCode(t, err, tt.code, tt.reason)
 	}
-	if got := w.tagsText(flt("value", "x")...); len(got) != 1 || !strings.Contains(got[0], "awsome") {
+	if got := w.tagsText(ec2test.Filter("value", "x")...); len(got) != 1 || !strings.Contains(got[0], "awsome") {
 		t.Errorf("refused requests left %v", got)
 	}
-	group := w.defaultGroup().ID
-	must(w, do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: many(50)})
-	must(w, do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: []*gen.Tag{tag("k7", "new")}})
-	_, err := do(w, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{vpc, group}, Tags: []*gen.Tag{tag("k50", "v")}})
-	wantCode(t, err, "TagLimitExceeded", "the 51st tag of one of two resources")
-	if got := w.tagsText(flt("key", "k50")...); got != nil {
+	group := w.DefaultGroup().ID
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: many(50)})
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{group}, Tags: []*gen.Tag{tag("k7", "new")}})
+	_, err := ec2test.Do(w, w.api.createTags, &gen.CreateTagsRequest{Resources: []string{vpc, group}, Tags: []*gen.Tag{tag("k50", "v")}})
+	ec2test.WantCode(t, err, "TagLimitExceeded", "the 51st tag of one of two resources")
+	if got := w.tagsText(ec2test.Filter("key", "k50")...); got != nil {
 		t.Errorf("the other resource got %v", got)
 	}
 }
 
 func TestDeleteTags(t *testing.T) {
 	w := newWorld(t)
-	vpc := w.defaultVPC().ID
+	vpc := w.DefaultVPC().ID
 	set := func() {
 		t.Helper()
-		w.update(func(tx *store.Tx) error {
+		w.Update(func(tx *store.Tx) error {
 			v := *store.VPCs.Get(tx, vpc)
 			v.Tags = model.Tags{"a": "1", "b": "", "aws:system": "x"}
 			return store.VPCs.Put(tx, &v)
@@ -232,20 +238,20 @@ func TestDeleteTags(t *testing.T) {
 		{"no key", []*gen.Tag{{}}, "a=1 aws:system=x b=", "MissingParameter"},
 	} {
 		set()
-		_, err := do(w, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: []string{vpc}, Tags: tt.tags})
-		wantCode(t, err, tt.code, tt.reason)
+		_, err := ec2test.Do(w, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: []string{vpc}, Tags: tt.tags})
+		ec2test.WantCode(t, err, tt.code, tt.reason)
 		var left []string
-		for _, tag := range toTags(store.VPCs.Get(w.db.Stale(), vpc).Tags) {
+		for _, tag := range resource.ToTags(store.VPCs.Get(w.DB.Stale(), vpc).Tags) {
 			left = append(left, *tag.Key+"="+*tag.Value)
 		}
 		if got := strings.Join(left, " "); got != tt.left {
 			t.Errorf("%s: left %q, want %q", tt.reason, got, tt.left)
 		}
 	}
-	_, err := do(w, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: []string{"subnet-0123456789abcdef0"}})
-	wantCode(t, err, "InvalidSubnetID.NotFound", "an unknown subnet")
-	_, err = do(w, w.api.deleteTags, &gen.DeleteTagsRequest{})
-	wantCode(t, err, "MissingParameter", "no resource")
+	_, err := ec2test.Do(w, w.api.deleteTags, &gen.DeleteTagsRequest{Resources: []string{"subnet-0123456789abcdef0"}})
+	ec2test.WantCode(t, err, "InvalidSubnetID.NotFound", "an unknown subnet")
+	_, err = ec2test.Do(w, w.api.deleteTags, &gen.DeleteTagsRequest{})
+	ec2test.WantCode(t, err, "MissingParameter", "no resource")
 }
 
 func TestParseTagSpecs(t *testing.T) {
@@ -265,10 +271,59 @@ func TestParseTagSpecs(t *testing.T) {
 		{"no tags", []*gen.TagSpecification{spec(new("instance"))}, "InvalidParameterValue"},
 		{"a reserved key", []*gen.TagSpecification{spec(new("instance"), tag("aws:x", "1"))}, "InvalidParameterValue"},
 	} {
-		got, err := parseTagSpecs(tt.specs, "instance", "volume")
-		wantCode(t, err, tt.code, tt.reason)
+		got, err := resource.ParseTagSpecs(tt.specs, "instance", "volume")
+		ec2test.WantCode(t, err, tt.code, tt.reason)
 		if err == nil && len(got) != len(tt.specs) {
 			t.Errorf("%s: %v", tt.reason, got)
+		}
+	}
+}
+
+// The front finds the tags of every resource type by its ARN, but only for the owner.
+func TestResourceTagsByARN(t *testing.T) {
+	w := newWorld(t)
+	each := w.oneOfEach()
+	ec2test.Must(w, ec2test.Do, w.api.createTags, &gen.CreateTagsRequest{Resources: slices.Collect(maps.Values(each)), Tags: []*gen.Tag{tag("team", "a")}})
+	w.Update(func(tx *store.Tx) error {
+		key, group := *store.KeyPairs.Get(tx, each["key-pair"]), *store.PlacementGroups.Get(tx, each["placement-group"])
+		key.Name, group.Name = "ops/key:1", "racks"
+		each["key-pair"], each["placement-group"] = key.Name, group.Name
+		if err := store.KeyPairs.Put(tx, &key); err != nil {
+			return err
+		}
+		key.ID, key.Name = ids.New(ids.KeyPair), "*"
+		if err := store.KeyPairs.Put(tx, &key); err != nil {
+			return err
+		}
+		return store.PlacementGroups.Put(tx, &group)
+	})
+	const stranger = "999988887777"
+	registry := kit.Install(kit.Env{}, With(Deps{})).Registry
+	for resourceType, name := range each {
+		shareable := resourceType == "image" || resourceType == "snapshot"
+		for _, tt := range []struct {
+			reason                string
+			caller                *world
+			region, account, name string
+			found                 bool
+		}{
+			{"the owner", w, w.Region, w.Account, name, true},
+			{"an ARN without an account", w, w.Region, "", name, shareable},
+			{"an ARN of another account", w, w.Region, stranger, name, false},
+			{"an ARN of another region", w, "us-east-1", w.Account, name, false},
+			{"a new resource", w, w.Region, w.Account, "*", false},
+			{"another caller", w.as(stranger, w.Region), w.Region, w.Account, name, false},
+			{"another caller, without an account", w.as(stranger, w.Region), w.Region, "", name, false},
+		} {
+			text := arn.Of("ec2", tt.region, tt.account, resourceType+"/"+tt.name)
+			keys := registry.WithResourceTags(tt.caller.View(), []wire.Resource{{ARN: text}})[0].Keys
+			want := map[string][]string{}
+			if tt.found {
+				want["aws:ResourceTag/team"], want["ec2:ResourceTag/team"] = []string{"a"}, []string{"a"}
+			}
+			if diff := cmp.Diff(want, keys); diff != "" {
+				t.Errorf("%s, %s: %s", text, tt.reason, diff)
+			}
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -17,14 +18,14 @@ func (a *API) registerTopology(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTopology", Resource: "instance"}, describeTopology)
 }
 
-var topologyListing = &listing[*instanceRow]{
-	action: "DescribeInstanceTopology", kind: instanceKind, rows: instanceListing.rows, get: instanceListing.get, id: instanceListing.id,
-	filters: wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
-		"availability-zone": func(i *instanceRow) []string { return stringValue(i.Zone) },
-		"instance-type":     func(i *instanceRow) []string { return stringValue(i.Type) },
-		"zone-id":           func(i *instanceRow) []string { return stringValue(model.ZoneID(i.Zone)) },
+var topologyListing = &resource.Listing[*instanceRow]{
+	Action: "DescribeInstanceTopology", Kind: resource.InstanceKind, Rows: instanceListing.Rows, Get: instanceListing.Get, ID: instanceListing.ID,
+	Filters: wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
+		"availability-zone": func(i *instanceRow) []string { return resource.StringValue(i.Zone) },
+		"instance-type":     func(i *instanceRow) []string { return resource.StringValue(i.Type) },
+		"zone-id":           func(i *instanceRow) []string { return resource.StringValue(model.ZoneID(i.Zone)) },
 	}},
-	limits: wire.PageLimits{Min: 1, Max: 100, NotWithIDs: "instanceIds"},
+	Limits: wire.PageLimits{Min: 1, Max: 100, NotWithIDs: "instanceIds"},
 }
 
 // describeTopology says which of the caller's running instances are near each other.
@@ -41,9 +42,9 @@ func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (
 	wanted := func(i *instanceRow) bool {
 		return i.state == model.StateRunning && (groups == nil || slices.Contains(groups, i.Placement.GroupID))
 	}
-	l.rows = func(c *action.Call) iter.Seq[*instanceRow] {
+	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
-			for i := range topologyListing.rows(c) {
+			for i := range topologyListing.Rows(c) {
 				if wanted(i) && !yield(i) {
 					return
 				}
@@ -53,12 +54,12 @@ func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (
 	if in.MaxResults == nil && len(in.InstanceIds) == 0 {
 		in.MaxResults = new(int64(20)) // EC2's
 	}
-	rows, next, err := l.page(c, selection{in.InstanceIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
 	rows = slices.DeleteFunc(rows, func(i *instanceRow) bool { return !wanted(i) })
-	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: described(rows, toTopology)}, nil
+	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: resource.Convert(rows, toTopology)}, nil
 }
 
 // toTopology shows where an instance is, from the top: its zone, rack and host. The nodes have names

@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -22,34 +23,34 @@ func (a *API) registerVolumes(r *wire.Registry[*action.Call]) {
 	a.registerEncryption(r)
 }
 
-var volumes = resource[model.Volume, *model.Volume]{
-	name: "volume", kind: volumeKind, table: store.Volumes,
-	id: func(v *model.Volume) string { return v.ID }, tags: func(v *model.Volume) *model.Tags { return &v.Tags },
+var volumes = resource.Type[model.Volume, *model.Volume]{
+	Name: "volume", Kind: resource.VolumeKind, Table: store.Volumes,
+	ID: func(v *model.Volume) string { return v.ID }, Tags: func(v *model.Volume) *model.Tags { return &v.Tags },
 }
 
-var volumeListing = volumes.listing("DescribeVolumes",
+var volumeListing = volumes.Listing("DescribeVolumes",
 	wire.FilterTable[*model.Volume]{
 		Fields: map[string]func(*model.Volume) []string{
-			"attachment.attach-time": ifInstance(func(v *model.Volume) []string { return timeStr(v.Attached) }),
+			"attachment.attach-time": ifInstance(func(v *model.Volume) []string { return resource.TimeValue(v.Attached) }),
 			"attachment.delete-on-termination": ifInstance(func(v *model.Volume) []string {
-				return boolStr(v.DeleteOnTermination)
+				return resource.BoolValue(v.DeleteOnTermination)
 			}),
-			"attachment.device":      ifInstance(func(v *model.Volume) []string { return stringValue(v.Device) }),
-			"attachment.instance-id": ifInstance(func(v *model.Volume) []string { return stringValue(v.Instance) }),
-			"attachment.status":      ifInstance(func(v *model.Volume) []string { return stringValue(v.AttachmentState()) }),
-			"availability-zone":      func(v *model.Volume) []string { return stringValue(v.Zone) },
-			"availability-zone-id":   func(v *model.Volume) []string { return stringValue(model.ZoneID(v.Zone)) },
-			"create-time":            func(v *model.Volume) []string { return timeStr(v.Created) },
-			"encrypted":              func(v *model.Volume) []string { return boolStr(v.KMSKey != "") },
-			"fast-restored":          func(*model.Volume) []string { return boolStr(false) },
-			"multi-attach-enabled":   func(*model.Volume) []string { return boolStr(false) },
-			"operator.managed":       func(*model.Volume) []string { return boolStr(false) },
-			"operator.principal":     noValue[*model.Volume],
-			"size":                   func(v *model.Volume) []string { return intStr(v.SizeGiB) },
-			"snapshot-id":            func(v *model.Volume) []string { return stringValue(v.SnapshotID) },
-			"status":                 func(v *model.Volume) []string { return stringValue(string(v.State)) },
-			"volume-id":              func(v *model.Volume) []string { return stringValue(v.ID) },
-			"volume-type":            func(v *model.Volume) []string { return stringValue(v.Type) },
+			"attachment.device":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Device) }),
+			"attachment.instance-id": ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Instance) }),
+			"attachment.status":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.AttachmentState()) }),
+			"availability-zone":      func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
+			"availability-zone-id":   func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
+			"create-time":            func(v *model.Volume) []string { return resource.TimeValue(v.Created) },
+			"encrypted":              func(v *model.Volume) []string { return resource.BoolValue(v.KMSKey != "") },
+			"fast-restored":          func(*model.Volume) []string { return resource.BoolValue(false) },
+			"multi-attach-enabled":   func(*model.Volume) []string { return resource.BoolValue(false) },
+			"operator.managed":       func(*model.Volume) []string { return resource.BoolValue(false) },
+			"operator.principal":     resource.NoValue[*model.Volume],
+			"size":                   func(v *model.Volume) []string { return resource.IntValue(v.SizeGiB) },
+			"snapshot-id":            func(v *model.Volume) []string { return resource.StringValue(v.SnapshotID) },
+			"status":                 func(v *model.Volume) []string { return resource.StringValue(string(v.State)) },
+			"volume-id":              func(v *model.Volume) []string { return resource.StringValue(v.ID) },
+			"volume-type":            func(v *model.Volume) []string { return resource.StringValue(v.Type) },
 		},
 		Tags: func(v *model.Volume) map[string]string { return v.Tags },
 	},
@@ -65,7 +66,7 @@ func ifInstance(get func(*model.Volume) []string) func(*model.Volume) []string {
 }
 
 func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*gen.DescribeVolumesResult, error) {
-	rows, next, err := volumeListing.page(c, selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := volumeListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +80,7 @@ func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*
 func toVolume(v *model.Volume) *gen.Volume {
 	out := &gen.Volume{
 		Attachments: []*gen.VolumeAttachment{}, AvailabilityZone: &v.Zone, CreateTime: &v.Created, Encrypted: new(v.KMSKey != ""), KmsKeyId: ptr.NonZero(v.KMSKey),
-		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: toTags(v.Tags),
+		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: resource.ToTags(v.Tags),
 		VolumeType: &v.Type, MultiAttachEnabled: new(false),
 	}
 	iops, throughput := v.Rates()

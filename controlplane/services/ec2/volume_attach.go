@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -52,7 +53,7 @@ func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.Vo
 	if !c.Knows(2) {
 		return nil, store.ErrUpgrading
 	}
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +130,7 @@ func farVolume(v *model.Volume, i *instanceRow) error {
 }
 
 func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.VolumeAttachment, error) {
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +152,7 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 	if i.RootVolume == v.ID && i.state != model.StateStopped {
 		return nil, apierr.New("OperationNotPermitted", "Unable to detach root volume '%s' from instance '%s'", v.ID, i.ID)
 	}
-	if err := notHibernated(c, i.ID); err != nil {
+	if err := resource.CheckNotHibernated(c, i.ID); err != nil {
 		return nil, err
 	}
 	out := toVolumeAttachment(v)

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -31,7 +32,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	case in.Size == nil && in.SnapshotId == nil:
 		return apierr.New("MissingParameter", "The request must contain the parameter size/snapshot")
 	case in.SnapshotId != nil && !ids.Valid(ids.Snapshot, *in.SnapshotId):
-		return snapshotKind.check(*in.SnapshotId)
+		return resource.SnapshotKind.Check(*in.SnapshotId)
 	case ptr.Val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
 		return apierr.New("InvalidParameterCombination", "The parameter multiAttachEnabled is not supported for %s volumes.", kind)
 	case ptr.Val(in.MultiAttachEnabled):
@@ -42,7 +43,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
 		return err
 	}
-	if _, err := parseTagSpecs(in.TagSpecifications, "volume"); err != nil {
+	if _, err := resource.ParseTagSpecs(in.TagSpecifications, "volume"); err != nil {
 		return err
 	}
 	rates := shapeRequest{in.Iops, in.Throughput}
@@ -66,7 +67,7 @@ type content struct {
 
 // snapshotContent returns what a snapshot that the caller may use has.
 func snapshotContent(c *action.Call, id string) (content, error) {
-	if err := snapshotKind.check(id); err != nil {
+	if err := resource.SnapshotKind.Check(id); err != nil {
 		return content{}, err
 	}
 	for i := range imagesOf(c) {
@@ -77,7 +78,7 @@ func snapshotContent(c *action.Call, id string) (content, error) {
 	s := store.Snapshots.Get(c, id)
 	switch {
 	case s == nil || !usable(c, s, c.Region):
-		return content{}, snapshotKind.missing(id)
+		return content{}, resource.SnapshotKind.NotFound(id)
 	case s.Tier.Away(c.Now()):
 		return content{}, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", id)
 	case s.State != model.SnapshotCompleted:
@@ -112,13 +113,13 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err != nil {
 		return nil, err
 	}
-	if err := a.withinRegion(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return count(ownedRows(store.Volumes)(c), nil) }); err != nil {
+	if err := a.cloud.CheckRegionQuota(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return resource.Count(resource.OwnedRows(store.Volumes)(c), nil) }); err != nil {
 		return nil, err
 	}
 	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
 		return nil, err
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "volume")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "volume")
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +148,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 
 // volumeZone returns the zone that a volume is to be in.
 func (a *API) volumeZone(c *action.Call, name string) (string, error) {
-	if region := a.region(c.Region); region != nil {
+	if region := a.cloud.Region(c.Region); region != nil {
 		for _, z := range region.Zones {
 			if z.Name == name {
 				return name, nil
@@ -158,7 +159,7 @@ func (a *API) volumeZone(c *action.Call, name string) (string, error) {
 }
 
 func (a *API) deleteVolume(c *action.Call, in *gen.DeleteVolumeRequest) (*gen.DeleteVolumeResult, error) {
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -34,7 +35,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if !c.Knows(2) {
 		return nil, store.ErrUpgrading
 	}
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +58,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if h := store.Hosts.Get(c, v.Host); h != nil && h.Disks == 0 && shape.SizeGiB > v.SizeGiB {
 		return nil, apierr.New("UnsupportedOperation", "The host of volume '%s' runs a program that cannot enlarge volumes: it is to be upgraded.", v.ID)
 	}
-	if err := notHibernated(c, v.Instance); err != nil && shape.SizeGiB > v.SizeGiB {
+	if err := resource.CheckNotHibernated(c, v.Instance); err != nil && shape.SizeGiB > v.SizeGiB {
 		return nil, err
 	}
 	more := shape.SizeGiB
@@ -108,10 +109,10 @@ func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume
 	return func(v *model.Volume) []string {
 		switch x := any(get(v.Change)).(type) {
 		case string:
-			return stringValue(x)
+			return resource.StringValue(x)
 		case int:
 			if x > 0 {
-				return intStr(x)
+				return resource.IntValue(x)
 			}
 		}
 		return nil
@@ -119,25 +120,25 @@ func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume
 }
 
 var modificationFilters = wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
-	"modification-state":         func(v *model.Volume) []string { return stringValue(modificationState(v)) },
+	"modification-state":         func(v *model.Volume) []string { return resource.StringValue(modificationState(v)) },
 	"original-iops":              ofChange(func(c model.VolumeChange) int { return c.From.IOPS }),
 	"original-size":              ofChange(func(c model.VolumeChange) int { return c.From.SizeGiB }),
 	"original-volume-type":       ofChange(func(c model.VolumeChange) string { return c.From.Type }),
-	"originalMultiAttachEnabled": always[*model.Volume]("false"),
-	"start-time":                 func(v *model.Volume) []string { return timeStr(v.Change.Begun) },
+	"originalMultiAttachEnabled": resource.ConstantValue[*model.Volume]("false"),
+	"start-time":                 func(v *model.Volume) []string { return resource.TimeValue(v.Change.Begun) },
 	"target-iops":                ofChange(func(c model.VolumeChange) int { return c.To.IOPS }),
 	"target-size":                ofChange(func(c model.VolumeChange) int { return c.To.SizeGiB }),
 	"target-volume-type":         ofChange(func(c model.VolumeChange) string { return c.To.Type }),
-	"targetMultiAttachEnabled":   always[*model.Volume]("false"),
-	"volume-id":                  func(v *model.Volume) []string { return stringValue(v.ID) },
+	"targetMultiAttachEnabled":   resource.ConstantValue[*model.Volume]("false"),
+	"volume-id":                  func(v *model.Volume) []string { return resource.StringValue(v.ID) },
 }}
 
-var modificationListing = changedVolumes(volumes.listing("DescribeVolumesModifications", modificationFilters, wire.PageLimits{Min: 1, Max: 500}))
+var modificationListing = changedVolumes(volumes.Listing("DescribeVolumesModifications", modificationFilters, wire.PageLimits{Min: 1, Max: 500}))
 
 // changedVolumes has a listing pass over volumes that were never modified.
-func changedVolumes(l *listing[*model.Volume]) *listing[*model.Volume] {
-	from := l.from
-	l.from = func(c *action.Call, id string) iter.Seq[*model.Volume] {
+func changedVolumes(l *resource.Listing[*model.Volume]) *resource.Listing[*model.Volume] {
+	from := l.From
+	l.From = func(c *action.Call, id string) iter.Seq[*model.Volume] {
 		return func(yield func(*model.Volume) bool) {
 			for v := range from(c, id) {
 				if !v.Change.Begun.IsZero() && !yield(v) {
@@ -151,7 +152,7 @@ func changedVolumes(l *listing[*model.Volume]) *listing[*model.Volume] {
 
 func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolumesModificationsRequest) (*gen.DescribeVolumesModificationsResult, error) {
 	for _, id := range in.VolumeIds {
-		v, err := volumes.require(c, &id)
+		v, err := volumes.Require(c, &id)
 		if err != nil {
 			return nil, err
 		}
@@ -159,11 +160,11 @@ func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolum
 			return nil, apierr.New("InvalidVolumeModification.NotFound", "Modification for volume '%s' does not exist.", v.ID)
 		}
 	}
-	rows, next, err := modificationListing.page(c, selection{in.VolumeIds, in.Filters, in.MaxResults, in.NextToken})
+	rows, next, err := modificationListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeVolumesModificationsResult{VolumesModifications: described(rows, toModification), NextToken: next}, nil
+	return &gen.DescribeVolumesModificationsResult{VolumesModifications: resource.Convert(rows, toModification), NextToken: next}, nil
 }
 
 func toModification(v *model.Volume) *gen.VolumeModification {

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,14 +22,14 @@ func (a *API) registerRootTasks(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeReplaceRootVolumeTasks", Resource: "replace-root-volume-task"}, a.describeReplaceRootVolumeTasks)
 }
 
-var rootTasks = resource[model.RootTask, *model.RootTask]{
-	name: "replace-root-volume-task", kind: rootTaskKind, table: store.RootTasks,
-	id: func(t *model.RootTask) string { return t.ID }, tags: func(t *model.RootTask) *model.Tags { return &t.Tags },
+var rootTasks = resource.Type[model.RootTask, *model.RootTask]{
+	Name: "replace-root-volume-task", Kind: resource.RootTaskKind, Table: store.RootTasks,
+	ID: func(t *model.RootTask) string { return t.ID }, Tags: func(t *model.RootTask) *model.Tags { return &t.Tags },
 }
 
-var rootTaskListing = rootTasks.listing("DescribeReplaceRootVolumeTasks",
+var rootTaskListing = rootTasks.Listing("DescribeReplaceRootVolumeTasks",
 	wire.FilterTable[*model.RootTask]{Fields: map[string]func(*model.RootTask) []string{
-		"instance-id": func(t *model.RootTask) []string { return stringValue(t.Instance) },
+		"instance-id": func(t *model.RootTask) []string { return resource.StringValue(t.Instance) },
 	}},
 	wire.PageLimits{Min: 1, Max: 50})
 
@@ -36,7 +37,7 @@ func checkReplaceRoot(in *gen.CreateReplaceRootVolumeTaskRequest) error {
 	if ptr.Val(in.SnapshotId) != "" && ptr.Val(in.ImageId) != "" {
 		return apierr.New("InvalidParameterCombination", "The parameters SnapshotId and ImageId cannot be used together.")
 	}
-	_, err := parseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
 	return err
 }
 
@@ -44,7 +45,7 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	if err := checkReplaceRoot(in); err != nil {
 		return nil, err
 	}
-	i, err := require(c, instanceKind, store.Instances, ptr.Val(in.InstanceId))
+	i, err := resource.Require(c, resource.InstanceKind, store.Instances, ptr.Val(in.InstanceId))
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +61,7 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	case lifecycle.IncomingMigration(c, i.ID) != nil:
 		return nil, apierr.New("IncorrectState", "The instance '%s' is moving to another host: try again when it has.", i.ID)
 	}
-	tags, err := parseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +147,7 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 	shape := old.Shape()
 	shape.SizeGiB = max(shape.SizeGiB, from.sizeGiB)
 	setShape(v, shape)
-	if err := a.withinRegion(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return count(ownedRows(store.Volumes)(c), nil) }); err != nil {
+	if err := a.cloud.CheckRegionQuota(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return resource.Count(resource.OwnedRows(store.Volumes)(c), nil) }); err != nil {
 		return nil, err
 	}
 	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
@@ -169,17 +170,17 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 }
 
 func (a *API) describeReplaceRootVolumeTasks(c *action.Call, in *gen.DescribeReplaceRootVolumeTasksRequest) (*gen.DescribeReplaceRootVolumeTasksResult, error) {
-	rows, next, err := rootTaskListing.page(c, selection{IDs: in.ReplaceRootVolumeTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := rootTaskListing.Page(c, resource.Selection{IDs: in.ReplaceRootVolumeTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeReplaceRootVolumeTasksResult{ReplaceRootVolumeTasks: described(rows, toRootTask), NextToken: next}, nil
+	return &gen.DescribeReplaceRootVolumeTasksResult{ReplaceRootVolumeTasks: resource.Convert(rows, toRootTask), NextToken: next}, nil
 }
 
 func toRootTask(t *model.RootTask) *gen.ReplaceRootVolumeTask {
 	out := &gen.ReplaceRootVolumeTask{
 		ReplaceRootVolumeTaskId: &t.ID, InstanceId: &t.Instance, TaskState: new(string(t.State)), StartTime: new(t.Created.UTC().Format(time.RFC3339)),
-		SnapshotId: ptr.NonZero(t.Snapshot), ImageId: ptr.NonZero(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: toTags(t.Tags),
+		SnapshotId: ptr.NonZero(t.Snapshot), ImageId: ptr.NonZero(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: resource.ToTags(t.Tags),
 	}
 	if !t.Ended.IsZero() {
 		out.CompleteTime = new(t.Ended.UTC().Format(time.RFC3339))

@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -60,18 +61,18 @@ func eventOf(get func(*model.Volume) []string) func(*model.Volume) []string {
 	}
 }
 
-var volumeStatusListing = volumes.listing("DescribeVolumeStatus",
+var volumeStatusListing = volumes.Listing("DescribeVolumeStatus",
 	wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
-		"action.code":          noValue[*model.Volume],
-		"action.description":   noValue[*model.Volume],
-		"action.event-id":      noValue[*model.Volume],
-		"availability-zone":    func(v *model.Volume) []string { return stringValue(v.Zone) },
-		"availability-zone-id": func(v *model.Volume) []string { return stringValue(model.ZoneID(v.Zone)) },
-		"event.description":    eventOf(func(v *model.Volume) []string { return stringValue(v.Fault) }),
-		"event.event-id":       noValue[*model.Volume],
-		"event.event-type":     eventOf(always[*model.Volume](faultEvent)),
-		"event.not-after":      noValue[*model.Volume],
-		"event.not-before":     noValue[*model.Volume],
+		"action.code":          resource.NoValue[*model.Volume],
+		"action.description":   resource.NoValue[*model.Volume],
+		"action.event-id":      resource.NoValue[*model.Volume],
+		"availability-zone":    func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
+		"availability-zone-id": func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
+		"event.description":    eventOf(func(v *model.Volume) []string { return resource.StringValue(v.Fault) }),
+		"event.event-id":       resource.NoValue[*model.Volume],
+		"event.event-type":     eventOf(resource.ConstantValue[*model.Volume](faultEvent)),
+		"event.not-after":      resource.NoValue[*model.Volume],
+		"event.not-before":     resource.NoValue[*model.Volume],
 		"volume-status.details-name": func(v *model.Volume) (out []string) {
 			for _, c := range volumeChecks(v) {
 				out = append(out, c.name)
@@ -84,16 +85,16 @@ var volumeStatusListing = volumes.listing("DescribeVolumeStatus",
 			}
 			return out
 		},
-		"volume-status.status": func(v *model.Volume) []string { return stringValue(volumeHealth(v)) },
+		"volume-status.status": func(v *model.Volume) []string { return resource.StringValue(volumeHealth(v)) },
 	}},
 	wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"})
 
 func (a *API) describeVolumeStatus(c *action.Call, in *gen.DescribeVolumeStatusRequest) (*gen.DescribeVolumeStatusResult, error) {
-	rows, next, err := volumeStatusListing.page(c, selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := volumeStatusListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DescribeVolumeStatusResult{VolumeStatuses: described(rows, toVolumeStatus), NextToken: next}, nil
+	return &gen.DescribeVolumeStatusResult{VolumeStatuses: resource.Convert(rows, toVolumeStatus), NextToken: next}, nil
 }
 
 func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
@@ -118,7 +119,7 @@ func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
 }
 
 func (a *API) describeVolumeAttribute(c *action.Call, in *gen.DescribeVolumeAttributeRequest) (*gen.DescribeVolumeAttributeResult, error) {
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +136,7 @@ func (a *API) describeVolumeAttribute(c *action.Call, in *gen.DescribeVolumeAttr
 }
 
 func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttributeRequest) (*gen.ModifyVolumeAttributeResult, error) {
-	v, err := volumes.require(c, in.VolumeId)
+	v, err := volumes.Require(c, in.VolumeId)
 	switch {
 	case err != nil:
 		return nil, err
@@ -151,6 +152,6 @@ func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttribut
 
 // enableVolumeIO has nothing to do: no volume's I/O is ever turned off.
 func (a *API) enableVolumeIO(c *action.Call, in *gen.EnableVolumeIORequest) (*gen.EnableVolumeIOResult, error) {
-	_, err := volumes.require(c, in.VolumeId)
+	_, err := volumes.Require(c, in.VolumeId)
 	return &gen.EnableVolumeIOResult{}, err
 }

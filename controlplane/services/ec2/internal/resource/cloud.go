@@ -1,0 +1,84 @@
+package resource
+
+import (
+	"iter"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Cloud is the part of the operator's configuration that all EC2 actions use.
+type Cloud struct {
+	Regions []Region
+	// Quotas replace the default values of quotas, by name.
+	Quotas map[string]int
+}
+
+// Zone is an availability zone.
+type Zone struct {
+	Name string // eu-central-1a
+	ID   string // euc1-az1
+}
+
+// Region is a region with its zones.
+type Region struct {
+	Name     string
+	Endpoint string // host name, with the port if it is not the scheme's own
+	Zones    []Zone
+}
+
+// Region returns the region with the given name, or nil if the cluster does not serve it.
+func (cl *Cloud) Region(name string) *Region {
+	for i := range cl.Regions {
+		if cl.Regions[i].Name == name {
+			return &cl.Regions[i]
+		}
+	}
+	return nil
+}
+
+// ZoneName returns the name of the zone in the call's region that has the given name or id.
+func (cl *Cloud) ZoneName(c *action.Call, name, id string) (string, error) {
+	if region := cl.Region(c.Region); region != nil {
+		for _, z := range region.Zones {
+			if z.Name == name || id != "" && z.ID == id {
+				return z.Name, nil
+			}
+		}
+	}
+	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(name+id))
+}
+
+// Limit returns the value of a quota for the caller.
+func (cl *Cloud) Limit(c *action.Call, q quota.Quota) int {
+	limits := quota.Limits{Cloud: cl.Quotas}
+	return limits.Of(c, c.Account, c.Region, &q)
+}
+
+// CheckQuota returns the quota's error if have+more exceeds the caller's limit.
+func (cl *Cloud) CheckQuota(c *action.Call, q quota.Quota, have, more int) error {
+	if limit := cl.Limit(c, q); have+more > limit {
+		return apierr.New(q.Error, "The maximum number of %s has been reached.", q.Noun)
+	}
+	return nil
+}
+
+// CheckRegionQuota returns the quota's error if the region has no room for one more resource. Counting the account's
+// resources in all regions is cheap, so here is only called if that count reaches the limit.
+func (cl *Cloud) CheckRegionQuota(c *action.Call, q quota.Quota, everywhere int, here func() int) error {
+	if err := cl.CheckQuota(c, q, everywhere, 1); err == nil || len(cl.Regions) < 2 {
+		return err
+	}
+	return cl.CheckQuota(c, q, here(), 1)
+}
+
+// Count returns the number of rows that meet a condition. A nil condition counts all rows.
+func Count[R any](rows iter.Seq[R], when func(R) bool) (n int) {
+	for r := range rows {
+		if when == nil || when(r) {
+			n++
+		}
+	}
+	return n
+}

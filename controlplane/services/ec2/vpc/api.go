@@ -1,0 +1,69 @@
+// Package vpc has the network actions of the EC2 API: VPCs, subnets, routes, gateways, security groups, network ACLs,
+// addresses, network interfaces, flow logs and reachability. Package ec2 registers the actions and uses this package
+// to launch instances. This package must not import ec2.
+package vpc
+
+import (
+	"net/netip"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+)
+
+// Deps is what the network actions need besides the store, the regions and the quotas.
+type Deps struct {
+	// PublicPool is the range of public addresses.
+	PublicPool netip.Prefix
+	// InstanceLimits returns the limits of an instance type, or nil if the type is not on offer.
+	InstanceLimits func(instanceType string) *InstanceLimits
+}
+
+// InstanceLimits are the network limits of an instance type.
+type InstanceLimits struct {
+	Name       string // of the instance type
+	Interfaces int    // per instance
+	Addresses  int    // private addresses per interface
+}
+
+// API implements the network actions.
+type API struct {
+	cloud *resource.Cloud
+	deps  Deps
+}
+
+// New returns the network actions of a cloud.
+func New(cloud *resource.Cloud, deps Deps) *API { return &API{cloud: cloud, deps: deps} }
+
+// Register adds the actions to a registry.
+func (a *API) Register(r *wire.Registry[*action.Call]) {
+	a.registerVPC(r)
+	a.registerVPCChanges(r)
+	a.registerSubnetChanges(r)
+	a.registerRouteTableChanges(r)
+	a.registerRoutes(r)
+	a.registerGateways(r)
+	a.registerNATGateways(r)
+	a.registerConnectEndpoints(r)
+	a.registerCIDRReservations(r)
+	a.registerAddresses(r)
+	a.registerPeerings(r)
+	a.registerSecurityGroups(r)
+	a.registerSecurityRules(r)
+	a.registerInterfaces(r)
+	a.registerACLChanges(r)
+	a.registerPrefixLists(r)
+	a.registerDHCPChanges(r)
+	a.registerFlowLogs(r)
+	a.registerInsights(r)
+	a.registerGroupReferences(r)
+}
+
+func (a *API) registerVPC(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcs", Resource: "vpc"}, a.describeVpcs)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcAttribute", Resource: "vpc"}, a.describeVpcAttribute)
+	wire.Handle(r, wire.Spec{Name: "DescribeSubnets", Resource: "subnet"}, a.describeSubnets)
+	wire.Handle(r, wire.Spec{Name: "DescribeRouteTables", Resource: "route-table"}, a.describeRouteTables)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkAcls", Resource: "network-acl"}, a.describeNetworkAcls)
+	wire.Handle(r, wire.Spec{Name: "DescribeDhcpOptions", Resource: "dhcp-options"}, a.describeDhcpOptions)
+}

@@ -1,0 +1,112 @@
+package vpc
+
+import (
+	"net/netip"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+func (a *API) registerCIDRReservations(r *wire.Registry[*action.Call]) {
+	const subnet = "subnet"
+	wire.Handle(r, wire.Spec{Name: "CreateSubnetCidrReservation", Resource: subnet, Mutates: true, Partial: "interfaces take no prefixes"}, createCIDRReservation)
+	wire.Check(r, "CreateSubnetCidrReservation", checkCreateCIDRReservation)
+	wire.Handle(r, wire.Spec{Name: "GetSubnetCidrReservations", Resource: subnet}, getCIDRReservations)
+	wire.Handle(r, wire.Spec{Name: "DeleteSubnetCidrReservation", Resource: subnet, Mutates: true}, deleteCIDRReservation)
+}
+
+func checkCreateCIDRReservation(in *gen.CreateSubnetCidrReservationRequest) error {
+	if _, err := parseBlock("cidr", *in.Cidr); err != nil {
+		return err
+	}
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "subnet-cidr-reservation")
+	return err
+}
+
+func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRequest) (*gen.CreateSubnetCidrReservationResult, error) {
+	if !c.Knows(3) {
+		return nil, store.ErrUpgrading
+	}
+	block, err := parseBlock("cidr", *in.Cidr)
+	if err != nil {
+		return nil, err
+	}
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "subnet-cidr-reservation")
+	if err != nil {
+		return nil, err
+	}
+	s, err := GetSubnet(c, *in.SubnetId)
+	if err != nil {
+		return nil, err
+	}
+	if !s.CIDR.Contains(block.Addr()) || block.Bits() < s.CIDR.Bits() {
+		return nil, apierr.New("InvalidParameterValue", "The CIDR %s is not within the subnet's, %s.", block, s.CIDR)
+	}
+	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
+		if x.CIDR.Overlaps(block) {
+			return nil, apierr.New("InvalidParameterValue", "The CIDR %s overlaps with %s of %s.", block, x.CIDR, x.ID)
+		}
+	}
+	x := &model.CIDRReservation{ID: ids.New(ids.CIDRReservation), Owned: c.Owner(), Subnet: s.ID, CIDR: block, Type: *in.ReservationType, Description: ptr.Val(in.Description), Tags: tags["subnet-cidr-reservation"].Clone()}
+	c.Made = x.ID
+	return &gen.CreateSubnetCidrReservationResult{SubnetCidrReservation: toCIDRReservation(x)}, store.CIDRReservations.Put(c.Tx, x)
+}
+
+func deleteCIDRReservation(c *action.Call, in *gen.DeleteSubnetCidrReservationRequest) (*gen.DeleteSubnetCidrReservationResult, error) {
+	x, err := resource.Require(c, resource.CIDRReservationKind, store.CIDRReservations, *in.SubnetCidrReservationId)
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DeleteSubnetCidrReservationResult{DeletedSubnetCidrReservation: toCIDRReservation(x)}, store.CIDRReservations.Delete(c.Tx, x.ID)
+}
+
+var cidrReservationListing = &resource.Listing[*model.CIDRReservation]{
+	Action: "GetSubnetCidrReservations",
+	Kind:   resource.CIDRReservationKind,
+	Rows:   resource.OwnedRows(store.CIDRReservations),
+	Get:    resource.OwnedByID(store.CIDRReservations),
+	ID:     func(x *model.CIDRReservation) string { return x.ID },
+	Limits: wire.PageLimits{Min: 5, Max: 1000},
+	Filters: wire.FilterTable[*model.CIDRReservation]{
+		Tags: func(x *model.CIDRReservation) map[string]string { return x.Tags },
+		Fields: map[string]func(*model.CIDRReservation) []string{
+			"reservationType": func(x *model.CIDRReservation) []string { return resource.StringValue(x.Type) },
+			"subnet-id":       func(x *model.CIDRReservation) []string { return resource.StringValue(x.Subnet) },
+		},
+	},
+}
+
+func getCIDRReservations(c *action.Call, in *gen.GetSubnetCidrReservationsRequest) (*gen.GetSubnetCidrReservationsResult, error) {
+	s, err := GetSubnet(c, *in.SubnetId)
+	if err != nil {
+		return nil, err
+	}
+	of := append([]*gen.Filter{{Name: new("subnet-id"), Values: []string{s.ID}}}, in.Filters...)
+	rows, next, err := cidrReservationListing.Page(c, resource.Selection{IDs: nil, Filters: of, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.GetSubnetCidrReservationsResult{SubnetIpv4CidrReservations: resource.Convert(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next}, nil
+}
+
+func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {
+	return &gen.SubnetCidrReservation{
+		SubnetCidrReservationId: &x.ID, SubnetId: &x.Subnet, Cidr: new(x.CIDR.String()), ReservationType: &x.Type, OwnerId: &x.Account,
+		Description: ptr.NonZero(x.Description), Tags: resource.TagsOrEmpty(x.Tags),
+	}
+}
+
+// keptBack returns the parts of a subnet of which no address is given out by itself. Who names one gets it.
+func keptBack(r store.Reader, subnet string) (out []netip.Prefix) {
+	for x := range store.CIDRReservations.By(r, "subnet", subnet) {
+		out = append(out, x.CIDR)
+	}
+	return out
+}

@@ -1,0 +1,157 @@
+package vpc
+
+import (
+	"iter"
+	"net"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+func (a *API) registerConnectEndpoints(r *wire.Registry[*action.Call]) {
+	const endpoint = "instance-connect-endpoint"
+	wire.Handle(r, wire.Spec{Name: "CreateInstanceConnectEndpoint", Resource: endpoint, Mutates: true, Partial: "guests see the endpoint's address, not the client's"}, a.createConnectEndpoint)
+	wire.Check(r, "CreateInstanceConnectEndpoint", checkCreateConnectEndpoint)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceConnectEndpoints", Resource: endpoint}, a.describeConnectEndpoints)
+	wire.Handle(r, wire.Spec{Name: "DeleteInstanceConnectEndpoint", Resource: endpoint, Mutates: true}, a.deleteConnectEndpoint)
+}
+
+func checkCreateConnectEndpoint(in *gen.CreateInstanceConnectEndpointRequest) error {
+	if ptr.Val(in.PreserveClientIp) {
+		return apierr.New("Unsupported", "The requested configuration is currently not supported: PreserveClientIp. Guests see the endpoint's own address, which its security groups stand for.")
+	}
+	_, err := resource.ParseTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
+	return err
+}
+
+func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnectEndpointRequest) (*gen.CreateInstanceConnectEndpointResult, error) {
+	if !c.Knows(3) {
+		return nil, store.ErrUpgrading
+	}
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
+	if err != nil {
+		return nil, err
+	}
+	s, err := GetSubnet(c, *in.SubnetId)
+	if err != nil {
+		return nil, err
+	}
+	groups, err := a.ResolveGroups(c, s.VPC, in.SecurityGroupIds, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.cloud.CheckQuota(c, quotaConnectEndpoints, resource.Count(resource.OwnedRows(store.ConnectEndpoints)(c), natLives), 1); err != nil {
+		return nil, err
+	}
+	e := &model.NATGateway{ID: ids.New(ids.ConnectEndpoint), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, State: model.NATPending, Created: c.Now(), Tags: tags["instance-connect-endpoint"].Clone()}
+	eni, err := CreateInterface(c.Tx, e.Owned, InterfaceSpec{Subnet: s, Groups: groups, SourceDestCheck: true, Description: "EC2 Instance Connect Endpoint " + e.ID})
+	if err != nil {
+		return nil, err
+	}
+	eni.Kind = kindConnect
+	e.Interface, e.PrivateIP = eni.ID, eni.PrivateIP
+	if err := store.Interfaces.Put(c.Tx, eni); err != nil {
+		return nil, err
+	}
+	if err := store.ConnectEndpoints.Put(c.Tx, e); err != nil {
+		return nil, err
+	}
+	c.Made = e.ID
+	return &gen.CreateInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{Row: e, Reader: c}), ClientToken: in.ClientToken}, lifecycle.ReconcileNAT(c.Tx, e.ID)
+}
+
+func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnectEndpointRequest) (*gen.DeleteInstanceConnectEndpointResult, error) {
+	if err := resource.ConnectEndpointKind.Check(*in.InstanceConnectEndpointId); err != nil {
+		return nil, err
+	}
+	if _, ok := connectEndpoint(c, *in.InstanceConnectEndpointId); !ok {
+		return nil, resource.ConnectEndpointKind.NotFound(*in.InstanceConnectEndpointId)
+	}
+	if err := lifecycle.EndNAT(c.Tx, *in.InstanceConnectEndpointId); err != nil {
+		return nil, err
+	}
+	e := store.ConnectEndpoints.Get(c, *in.InstanceConnectEndpointId)
+	return &gen.DeleteInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{Row: e, Reader: c})}, nil
+}
+
+// connectEndpoint returns one of the caller's endpoints. Unlike a NAT gateway, one that has ended is not shown.
+func connectEndpoint(c *action.Call, id string) (natRow, bool) {
+	e, ok := resource.RowWithReaderByID(store.ConnectEndpoints)(c, id)
+	return e, ok && e.Row.State != model.NATDeleted
+}
+
+func connectEndpoints(c *action.Call) iter.Seq[natRow] {
+	return func(yield func(natRow) bool) {
+		for e := range resource.RowsWithReader(store.ConnectEndpoints)(c) {
+			if e.Row.State != model.NATDeleted && !yield(e) {
+				return
+			}
+		}
+	}
+}
+
+// connectStates are the states of endpoints in EC2's words.
+var connectStates = map[string]string{
+	model.NATPending: "create-in-progress", model.NATAvailable: "create-complete", model.NATFailed: "create-failed",
+	model.NATDeleting: "delete-in-progress", model.NATDeleted: "delete-complete",
+}
+
+var connectEndpointListing = &resource.Listing[natRow]{
+	Action: "DescribeInstanceConnectEndpoints",
+	Kind:   resource.ConnectEndpointKind,
+	Rows:   connectEndpoints,
+	Get:    connectEndpoint,
+	ID:     func(e natRow) string { return e.Row.ID },
+	Limits: wire.PageLimits{Min: 1, Max: 50},
+	Filters: wire.FilterTable[natRow]{
+		Tags: func(e natRow) map[string]string { return e.Row.Tags },
+		Fields: map[string]func(natRow) []string{
+			"instance-connect-endpoint-id": func(e natRow) []string { return resource.StringValue(e.Row.ID) },
+			"state":                        func(e natRow) []string { return resource.StringValue(connectStates[e.Row.State]) },
+			"subnet-id":                    func(e natRow) []string { return resource.StringValue(e.Row.Subnet) },
+			"vpc-id":                       func(e natRow) []string { return resource.StringValue(e.Row.VPC) },
+		},
+	},
+}
+
+func (a *API) describeConnectEndpoints(c *action.Call, in *gen.DescribeInstanceConnectEndpointsRequest) (*gen.DescribeInstanceConnectEndpointsResult, error) {
+	rows, next, err := connectEndpointListing.Page(c, resource.Selection{IDs: in.InstanceConnectEndpointIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeInstanceConnectEndpointsResult{InstanceConnectEndpoints: resource.Convert(rows, a.toConnectEndpoint), NextToken: next}, nil
+}
+
+func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
+	e := row.Row
+	out := &gen.Ec2InstanceConnectEndpoint{
+		OwnerId: &e.Account, InstanceConnectEndpointId: &e.ID, InstanceConnectEndpointArn: new(e.ARNOf("ec2", "instance-connect-endpoint/"+e.ID)),
+		State: new(connectStates[e.State]), NetworkInterfaceIds: []string{e.Interface}, VpcId: &e.VPC, SubnetId: &e.Subnet, CreatedAt: &e.Created,
+		PreserveClientIp: new(false), SecurityGroupIds: []string{}, Tags: resource.TagsOrEmpty(e.Tags),
+	}
+	if s := store.Subnets.Get(row.Reader, e.Subnet); s != nil {
+		out.AvailabilityZone = &s.Zone
+	}
+	if eni := store.Interfaces.Get(row.Reader, e.Interface); eni != nil {
+		out.SecurityGroupIds = eni.Groups
+	}
+	// Clients open tunnels at port 443 of this name. Where the API has another port, what leads there is the operator's.
+	for _, r := range a.cloud.Regions {
+		if r.Name == e.Region {
+			host, _, err := net.SplitHostPort(r.Endpoint)
+			if err != nil {
+				host = r.Endpoint
+			}
+			out.DnsName = ptr.NonZero(host)
+		}
+	}
+	return out
+}

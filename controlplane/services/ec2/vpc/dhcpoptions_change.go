@@ -1,0 +1,184 @@
+package vpc
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
+	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "dhcp-options", Mutates: true} }
+	create := spec("CreateDhcpOptions")
+	create.Partial = "ipv6-address-preferred-lease-time is refused"
+	wire.Handle(r, create, a.createDhcpOptions)
+	wire.Check(r, "CreateDhcpOptions", func(in *gen.CreateDhcpOptionsRequest) error {
+		if _, err := parseDHCPOptions(in.DhcpConfigurations); err != nil {
+			return err
+		}
+		_, err := resource.ParseTagSpecs(in.TagSpecifications, "dhcp-options")
+		return err
+	})
+	wire.Handle(r, spec("DeleteDhcpOptions"), a.deleteDhcpOptions)
+	wire.Handle(r, spec("AssociateDhcpOptions"), a.associateDhcpOptions)
+}
+
+// noDHCPOptions is what a VPC has instead of a set.
+const noDHCPOptions = "default"
+
+// amazonDNS stands for the resolver of the VPC among name servers.
+const amazonDNS = "AmazonProvidedDNS"
+
+// dhcpOption says which values an option takes.
+type dhcpOption struct {
+	most  int
+	valid func(string) bool
+}
+
+// values are an option's values as a request has them. Several servers may be one value,
+// with commas between them.
+func (o dhcpOption) values(said []string) (out []string) {
+	for _, v := range said {
+		if o.most == 1 {
+			out = append(out, v)
+			continue
+		}
+		for s := range strings.SplitSeq(v, ",") {
+			out = append(out, strings.TrimSpace(s))
+		}
+	}
+	return out
+}
+
+// dhcpOptions are the options that a set may have, from CreateDhcpOptions in the EC2 API
+// reference.
+var dhcpOptions = map[string]dhcpOption{
+	"domain-name":          {1, validDomains},
+	"domain-name-servers":  {4, func(s string) bool { return s == amazonDNS || validServer(s) }},
+	"ntp-servers":          {4, validServer},
+	"netbios-name-servers": {4, validServer},
+	"netbios-node-type":    {1, func(s string) bool { return slices.Contains([]string{"1", "2", "4", "8"}, s) }},
+}
+
+func validServer(s string) bool {
+	a, err := netip.ParseAddr(s)
+	return err == nil && a.Is4() && a.String() == s && !a.IsUnspecified() && !a.IsMulticast()
+}
+
+// maxDHCPText is what the length of a DHCP option can be.
+const maxDHCPText = 255
+
+// validDomains takes domain names, several with spaces between them: guests that can
+// search several take the option so.
+func validDomains(s string) bool {
+	if s == "" || len(s) > maxDHCPText {
+		return false
+	}
+	for _, name := range strings.Split(s, " ") {
+		if !validDomain(name) {
+			return false
+		}
+	}
+	return true
+}
+
+func validDomain(s string) bool {
+	for _, label := range strings.Split(strings.TrimSuffix(s, "."), ".") {
+		if label == "" || len(label) > 63 || label[0] == '-' || label[len(label)-1] == '-' {
+			return false
+		}
+		if strings.ContainsFunc(label, func(r rune) bool {
+			return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && r != '-' && r != '_'
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+func parseDHCPOptions(all []*gen.NewDhcpConfiguration) (map[string][]string, error) {
+	out := map[string][]string{}
+	for _, o := range all {
+		if o == nil || ptr.Val(o.Key) == "" {
+			return nil, resource.MissingParameter("DhcpConfiguration.Key")
+		}
+		option, known := dhcpOptions[*o.Key]
+		values := option.values(o.Values)
+		switch {
+		case *o.Key == "ipv6-address-preferred-lease-time":
+			return nil, IPv6Unsupported("The option " + *o.Key)
+		case !known:
+			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter name is invalid. Unknown DHCP option", apierr.Clip(*o.Key))
+		case out[*o.Key] != nil:
+			return nil, apierr.New("InvalidParameterValue", "The DHCP option %s was specified more than once.", *o.Key)
+		case len(values) == 0:
+			return nil, resource.MissingParameter("DhcpConfiguration.Value")
+		case len(values) > option.most:
+			return nil, apierr.New("InvalidParameterValue", "The DHCP option %s has %d values. The most that it may have is %d.", *o.Key, len(values), option.most)
+		}
+		for _, v := range values {
+			if !option.valid(v) {
+				return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter value is invalid. Invalid %s", apierr.Clip(v), *o.Key)
+			}
+		}
+		out[*o.Key] = values
+	}
+	if len(out) == 0 {
+		return nil, resource.MissingParameter("DhcpConfiguration")
+	}
+	return out, nil
+}
+
+func (a *API) createDhcpOptions(c *action.Call, in *gen.CreateDhcpOptionsRequest) (*gen.CreateDhcpOptionsResult, error) {
+	values, err := parseDHCPOptions(in.DhcpConfigurations)
+	if err != nil {
+		return nil, err
+	}
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "dhcp-options")
+	if err != nil {
+		return nil, err
+	}
+	d := &model.DHCPOptions{ID: ids.New(ids.DHCPOptions), Owned: c.Owner(), Values: values, Tags: tags["dhcp-options"].Clone()}
+	return &gen.CreateDhcpOptionsResult{DhcpOptions: toDHCPOptions(d)}, store.DHCPOptions.Put(c.Tx, d)
+}
+
+func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest) (*gen.DeleteDhcpOptionsResult, error) {
+	d, err := resource.Require(c, resource.DHCPOptionsKind, store.DHCPOptions, ptr.Val(in.DhcpOptionsId))
+	if err != nil {
+		return nil, err
+	}
+	for v := range store.VPCs.By(c, "account", c.Account) {
+		if v.DHCPOptions == d.ID {
+			return nil, apierr.New("DependencyViolation", "The dhcpOptions '%s' has dependencies and cannot be deleted.", d.ID)
+		}
+	}
+	return &gen.DeleteDhcpOptionsResult{}, store.DHCPOptions.Delete(c.Tx, d.ID)
+}
+
+// associateDhcpOptions gives a VPC a set, or none. Guests take it when they renew.
+func (a *API) associateDhcpOptions(c *action.Call, in *gen.AssociateDhcpOptionsRequest) (*gen.AssociateDhcpOptionsResult, error) {
+	set := ptr.Val(in.DhcpOptionsId)
+	if set != noDHCPOptions {
+		d, err := resource.Require(c, resource.DHCPOptionsKind, store.DHCPOptions, set)
+		if err != nil {
+			return nil, err
+		}
+		set = d.ID
+	}
+	vpc, err := getVPC(c, ptr.Val(in.VpcId))
+	if err != nil {
+		return nil, err
+	}
+	next := *vpc
+	next.DHCPOptions = set
+	return &gen.AssociateDhcpOptionsResult{}, store.VPCs.Put(c.Tx, &next)
+}

@@ -1,0 +1,39 @@
+package vpc
+
+import "github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+
+// InstanceFilters returns the network-interface.* filters of DescribeInstances, as functions of one interface.
+// Most of them are filters of DescribeNetworkInterfaces under another name.
+func InstanceFilters() map[string]func(InterfaceRow) []string {
+	all := map[string]func(InterfaceRow) []string{}
+	for name, field := range interfaceListing.Filters.Fields {
+		all["network-interface."+name] = field
+	}
+	for _, name := range []string{
+		"addresses.association.carrier-ip", "addresses.association.customer-owned-ip", "association.carrier-ip", "association.customer-owned-ip", "ipv4-prefixes.ipv4-prefix", "ipv6-address", "ipv6-addresses.ipv6-address",
+		"ipv6-addresses.is-primary-ipv6", "ipv6-prefixes.ipv6-prefix", "outpost-arn",
+	} {
+		all["network-interface."+name] = resource.NoValue[InterfaceRow]
+	}
+	for _, name := range []string{"allocation-id", "association-id", "ip-owner-id", "public-dns-name"} {
+		all["network-interface.addresses.association."+name] = interfaceListing.Filters.Fields["association."+name]
+	}
+	all["network-interface.addresses.private-dns-name"] = eachAddress(func(x heldAddress) []string { return resource.StringValue(x.privateName()) })
+	all["network-interface.public-dns-name"] = eachAddress(func(x heldAddress) []string { return resource.StringValue(x.publicName()) })
+	all["network-interface.attachment.network-card-index"] = resource.ConstantValue[InterfaceRow]("0")
+	all["network-interface.deny-all-igw-traffic"] = resource.ConstantValue[InterfaceRow]("false")
+	all["network-interface.ipv6-native"] = resource.ConstantValue[InterfaceRow]("false")
+	all["network-interface.tag-key"] = func(e InterfaceRow) (out []string) {
+		for k := range e.Row.Tags {
+			out = append(out, k)
+		}
+		return out
+	}
+	all["network-interface.tag-value"] = func(e InterfaceRow) (out []string) {
+		for _, v := range e.Row.Tags {
+			out = append(out, v)
+		}
+		return out
+	}
+	return all
+}

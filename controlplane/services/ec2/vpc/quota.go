@@ -1,0 +1,45 @@
+package vpc
+
+import "github.com/micacloud/mica/controlplane/compute/quota"
+
+// The quotas that an operator can change. The defaults are EC2's: Amazon VPC user guide, "Amazon VPC quotas", and
+// EC2 user guide, "Elastic IP address quota".
+var (
+	quotaVPCs             = quota.Quota{Name: "vpcs-per-region", Default: 5, Error: "VpcLimitExceeded", Noun: "VPCs", AWS: "vpc/L-F678F1CE", Title: "VPCs per Region"}
+	quotaBlocks           = quota.Quota{Name: "cidr-blocks-per-vpc", Default: 5, Error: "CidrLimitExceeded", Noun: "CIDR blocks of the VPC", AWS: "vpc/L-83CA0A9D", Title: "IPv4 CIDR blocks per VPC"}
+	quotaSubnets          = quota.Quota{Name: "subnets-per-vpc", Default: 200, Error: "SubnetLimitExceeded", Noun: "subnets", AWS: "vpc/L-407747CB", Title: "Subnets per VPC"}
+	quotaRouteTables      = quota.Quota{Name: "route-tables-per-vpc", Default: 200, Error: "RouteTableLimitExceeded", Noun: "route tables", AWS: "vpc/L-589F43AA", Title: "Route tables per VPC"}
+	quotaRoutes           = quota.Quota{Name: "routes-per-route-table", Default: 50, Error: "RouteLimitExceeded", Noun: "routes", AWS: "vpc/L-93826ACB", Title: "Routes per route table"}
+	quotaGateways         = quota.Quota{Name: "internet-gateways-per-region", Default: 5, Error: "InternetGatewayLimitExceeded", Noun: "internet gateways", AWS: "vpc/L-A4707A72", Title: "Internet gateways per Region"}
+	quotaEgressGateways   = quota.Quota{Name: "egress-only-internet-gateways-per-region", Default: 5, Error: "EgressOnlyInternetGatewayLimitExceeded", Noun: "egress-only internet gateways", AWS: "vpc/L-45FE3B85", Title: "Egress-only internet gateways per Region"}
+	quotaNATGateways      = quota.Quota{Name: "nat-gateways-per-zone", Default: 5, Error: "NatGatewayLimitExceeded", Noun: "NAT Gateways", AWS: "vpc/L-FE5A380F", Title: "NAT gateways per Availability Zone"}
+	quotaConnectEndpoints = quota.Quota{Name: "instance-connect-endpoints-per-region", Default: 5, Error: "InstanceConnectEndpointLimitExceeded", Noun: "instance connect endpoints", AWS: "ec2", Title: "EC2 Instance Connect Endpoints per Region"}
+	AddressesQuota        = quota.Quota{Name: "elastic-ips-per-region", Default: 5, Error: "AddressLimitExceeded", Noun: "addresses", AWS: "ec2/L-0263D0A3", Title: "EC2-VPC Elastic IPs"}
+	quotaPeerings         = quota.Quota{Name: "peerings-per-vpc", Default: 50, Error: "ActiveVpcPeeringConnectionPerVpcLimitExceeded", Noun: "active VPC peering connections", AWS: "vpc/L-7E9ECCDB", Title: "Active VPC peering connections per VPC"}
+	quotaPendingPeerings  = quota.Quota{Name: "pending-peerings-per-region", Default: 25, Error: "OutstandingVpcPeeringConnectionLimitExceeded", Noun: "outstanding VPC peering connection requests", AWS: "vpc/L-DC9F7029", Title: "Outstanding VPC peering connection requests"}
+)
+
+// The quotas of interfaces, packet filters and diagnostics: Amazon VPC user guide, "Amazon VPC quotas".
+var (
+	quotaGroupRules       = quota.Quota{Name: "rules-per-security-group", Default: 60, Error: "RulesPerSecurityGroupLimitExceeded", Noun: "rules per security group", AWS: "vpc/L-0EA8095F", Title: "Inbound or outbound rules per security group"}
+	InterfaceGroupsQuota  = quota.Quota{Name: "security-groups-per-interface", Default: 5, Error: "SecurityGroupsPerInterfaceLimitExceeded", Noun: "security groups per interface", AWS: "vpc/L-2AFB9258", Title: "Security groups per network interface"}
+	quotaGroups           = quota.Quota{Name: "security-groups-per-vpc", Default: 500, Error: "SecurityGroupLimitExceeded", Noun: "security groups", AWS: "vpc", Title: "Security groups per VPC"}
+	quotaACLs             = quota.Quota{Name: "network-acls-per-vpc", Default: 200, Error: "NetworkAclLimitExceeded", Noun: "network ACLs", AWS: "vpc/L-B4A6D682", Title: "Network ACLs per VPC"}
+	quotaACLEntries       = quota.Quota{Name: "rules-per-network-acl", Default: 20, Error: "NetworkAclEntryLimitExceeded", Noun: "network ACL entries", AWS: "vpc/L-2AEEBF1A", Title: "Rules per network ACL"}
+	quotaInterfaces       = quota.Quota{Name: "network-interfaces-per-region", Default: 5000, Error: "NetworkInterfaceLimitExceeded", Noun: "network interfaces", AWS: "vpc/L-DF5E4CA3", Title: "Network interfaces per Region"}
+	quotaPrefixLists      = quota.Quota{Name: "prefix-lists-per-region", Default: 100, Error: "PrefixListLimitExceeded", Noun: "prefix lists", AWS: "vpc", Title: "Prefix lists per Region"}
+	quotaPrefixEntries    = quota.Quota{Name: "entries-per-prefix-list", Default: 1000, Error: "PrefixListMaxEntriesExceeded", Noun: "entries of a prefix list", AWS: "vpc", Title: "Entries per prefix list"}
+	quotaInsightsPaths    = quota.Quota{Name: "network-insights-paths-per-region", Default: 100, Error: "NetworkInsightsPathLimitExceeded", Noun: "network insights paths", AWS: "vpc", Title: "Network insights paths per Region"}
+	quotaInsightsAnalyses = quota.Quota{Name: "network-insights-analyses-per-region", Default: 1000, Error: "NetworkInsightsAnalysisLimitExceeded", Noun: "network insights analyses", AWS: "vpc", Title: "Network insights analyses per Region"}
+	quotaFlowLogs         = quota.Quota{Name: "flow-logs-per-resource", Default: 2, Error: "FlowLogsLimitExceeded", Noun: "flow logs of the resource", AWS: "vpc", Title: "Flow logs per resource"}
+)
+
+// Quotas returns the quotas of the network actions.
+func Quotas() []quota.Quota {
+	return []quota.Quota{
+		quotaVPCs, quotaBlocks, quotaSubnets, quotaRouteTables, quotaRoutes, quotaGateways, quotaEgressGateways, quotaNATGateways,
+		quotaConnectEndpoints, AddressesQuota, quotaPeerings, quotaPendingPeerings,
+		quotaGroupRules, InterfaceGroupsQuota, quotaGroups, quotaACLs, quotaACLEntries, quotaInterfaces, quotaPrefixLists, quotaPrefixEntries, quotaFlowLogs,
+		quotaInsightsPaths, quotaInsightsAnalyses,
+	}
+}

@@ -1,0 +1,136 @@
+package vpc
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+type routeTableRow = resource.RowWithReader[*model.RouteTable]
+
+var routeTableListing = &resource.Listing[routeTableRow]{
+	Action: "DescribeRouteTables",
+	Kind:   resource.RouteTableKind,
+	Rows:   resource.RowsWithReader(store.RouteTables),
+	Get:    resource.RowWithReaderByID(store.RouteTables),
+	ID:     func(t routeTableRow) string { return t.Row.ID },
+	Limits: wire.PageLimits{Min: 5, Max: 100},
+	Filters: wire.FilterTable[routeTableRow]{
+		Tags: func(t routeTableRow) map[string]string { return t.Row.Tags },
+		Fields: map[string]func(routeTableRow) []string{
+			"association.main":                       routeTableMain,
+			"association.route-table-association-id": routeTableAssociations,
+			"association.route-table-id":             routeTableAssociated,
+			"association.subnet-id":                  func(t routeTableRow) []string { return slices.Collect(maps.Keys(t.Row.Subnets)) },
+			"owner-id":                               func(t routeTableRow) []string { return resource.StringValue(t.Row.Account) },
+			"route-table-id":                         func(t routeTableRow) []string { return resource.StringValue(t.Row.ID) },
+			"route.destination-cidr-block":           eachRoute(func(r *gen.Route) *string { return r.DestinationCidrBlock }),
+			"route.destination-prefix-list-id":       eachRoute(func(r *gen.Route) *string { return r.DestinationPrefixListId }),
+			"route.gateway-id":                       eachRoute(func(r *gen.Route) *string { return r.GatewayId }),
+			"route.instance-id":                      eachRoute(func(r *gen.Route) *string { return r.InstanceId }),
+			"route.nat-gateway-id":                   eachRoute(func(r *gen.Route) *string { return r.NatGatewayId }),
+			"route.network-interface-id":             eachRoute(func(r *gen.Route) *string { return r.NetworkInterfaceId }),
+			"route.origin":                           eachRoute(func(r *gen.Route) *string { return r.Origin }),
+			"route.state":                            eachRoute(func(r *gen.Route) *string { return r.State }),
+			"route.vpc-peering-connection-id":        eachRoute(func(r *gen.Route) *string { return r.VpcPeeringConnectionId }),
+			"route.egress-only-internet-gateway-id":  eachRoute(func(r *gen.Route) *string { return r.EgressOnlyInternetGatewayId }),
+			"vpc-id":                                 func(t routeTableRow) []string { return resource.StringValue(t.Row.VPC) },
+
+			"association.gateway-id":            resource.NoValue[routeTableRow],
+			"route.destination-ipv6-cidr-block": resource.NoValue[routeTableRow],
+			"route.transit-gateway-id":          resource.NoValue[routeTableRow],
+		},
+	},
+}
+
+// routeTableMain has a value for each of a table's associations.
+func routeTableMain(t routeTableRow) (out []string) {
+	if t.Row.Main {
+		out = append(out, "true")
+	}
+	if len(t.Row.Subnets) > 0 {
+		out = append(out, "false")
+	}
+	return out
+}
+
+func routeTableAssociations(t routeTableRow) []string {
+	out := slices.Collect(maps.Values(t.Row.Subnets))
+	if t.Row.Main {
+		out = append(out, t.Row.MainID)
+	}
+	return out
+}
+
+// routeTableAssociated is a table's id if it is associated with anything.
+func routeTableAssociated(t routeTableRow) []string {
+	if t.Row.Main || len(t.Row.Subnets) > 0 {
+		return []string{t.Row.ID}
+	}
+	return nil
+}
+
+// eachRoute is for filters on what the answer shows of routes.
+func eachRoute(of func(*gen.Route) *string) func(routeTableRow) []string {
+	return func(t routeTableRow) (out []string) {
+		for _, r := range t.Row.Routes {
+			if v := of(toRoute(t.Reader, t.Row, r)); v != nil {
+				out = append(out, *v)
+			}
+		}
+		return out
+	}
+}
+
+func (a *API) describeRouteTables(c *action.Call, in *gen.DescribeRouteTablesRequest) (*gen.DescribeRouteTablesResult, error) {
+	rows, next, err := routeTableListing.Page(c, resource.Selection{IDs: in.RouteTableIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeRouteTablesResult{RouteTables: resource.Convert(rows, toRouteTable), NextToken: next}, nil
+}
+
+func toRouteTable(row routeTableRow) *gen.RouteTable {
+	t := row.Row
+	out := &gen.RouteTable{
+		RouteTableId:    &t.ID,
+		OwnerId:         &t.Account,
+		VpcId:           &t.VPC,
+		Associations:    []*gen.RouteTableAssociation{},
+		PropagatingVgws: []*gen.PropagatingVgw{},
+		Routes:          make([]*gen.Route, 0, len(t.Routes)),
+		Tags:            resource.TagsOrEmpty(t.Tags),
+	}
+	if t.Main {
+		out.Associations = append(out.Associations, toRouteTableAssociation(t, t.MainID, ""))
+	}
+	for _, subnet := range slices.Sorted(maps.Keys(t.Subnets)) {
+		out.Associations = append(out.Associations, toRouteTableAssociation(t, t.Subnets[subnet], subnet))
+	}
+	for _, r := range t.Routes {
+		out.Routes = append(out.Routes, toRoute(row.Reader, t, r))
+	}
+	return out
+}
+
+// toRouteTableAssociation shows an association; the main one has no subnet.
+func toRouteTableAssociation(t *model.RouteTable, id, subnet string) *gen.RouteTableAssociation {
+	return &gen.RouteTableAssociation{
+		RouteTableAssociationId: &id,
+		RouteTableId:            &t.ID,
+		SubnetId:                ptr.NonZero(subnet),
+		Main:                    new(subnet == ""),
+		AssociationState:        associated(),
+	}
+}
+
+func associated() *gen.RouteTableAssociationState {
+	return &gen.RouteTableAssociationState{State: new("associated")}
+}

@@ -1,0 +1,180 @@
+package vpc
+
+import (
+	"encoding/binary"
+	"math/rand/v2"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+type subnetRow = resource.RowWithReader[*model.Subnet]
+
+var subnetListing = &resource.Listing[subnetRow]{
+	Action: "DescribeSubnets",
+	Kind:   resource.SubnetKind,
+	Rows:   resource.RowsWithReader(store.Subnets),
+	Get:    resource.RowWithReaderByID(store.Subnets),
+	ID:     func(s subnetRow) string { return s.Row.ID },
+	Limits: wire.PageLimits{Min: 5, Max: 1000},
+	Filters: wire.FilterTable[subnetRow]{
+		Tags: func(s subnetRow) map[string]string { return s.Row.Tags },
+		Fields: map[string]func(subnetRow) []string{
+			"availability-zone":          subnetZone,
+			"availabilityZone":           subnetZone,
+			"availability-zone-id":       subnetZoneID,
+			"availabilityZoneId":         subnetZoneID,
+			"available-ip-address-count": func(s subnetRow) []string { return resource.IntValue(CountFreeAddresses(s.Reader, s.Row)) },
+			"cidr":                       subnetCIDR,
+			"cidr-block":                 subnetCIDR,
+			"cidrBlock":                  subnetCIDR,
+			"default-for-az":             subnetDefault,
+			"defaultForAz":               subnetDefault,
+			"enable-dns64":               resource.ConstantValue[subnetRow]("false"),
+			"ipv6-native":                resource.ConstantValue[subnetRow]("false"),
+			"map-public-ip-on-launch":    func(s subnetRow) []string { return resource.BoolValue(s.Row.MapPublicIP) },
+			"owner-id":                   func(s subnetRow) []string { return resource.StringValue(s.Row.Account) },
+			"state":                      resource.ConstantValue[subnetRow]("available"),
+			"subnet-arn":                 func(s subnetRow) []string { return resource.StringValue(subnetARN(s.Row)) },
+			"subnet-id":                  func(s subnetRow) []string { return resource.StringValue(s.Row.ID) },
+			"vpc-id":                     func(s subnetRow) []string { return resource.StringValue(s.Row.VPC) },
+
+			"map-customer-owned-ip-on-launch":                                         resource.ConstantValue[subnetRow]("false"),
+			"private-dns-name-options-on-launch.hostname-type":                        func(s subnetRow) []string { return resource.StringValue(HostnameType(s.Row)) },
+			"private-dns-name-options-on-launch.enable-resource-name-dns-a-record":    func(s subnetRow) []string { return resource.BoolValue(s.Row.ARecord) },
+			"private-dns-name-options-on-launch.enable-resource-name-dns-aaaa-record": resource.ConstantValue[subnetRow]("false"),
+
+			"customer-owned-ipv4-pool":                    resource.NoValue[subnetRow],
+			"enable-lni-at-device-index":                  resource.NoValue[subnetRow],
+			"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[subnetRow],
+			"ipv6-cidr-block-association.association-id":  resource.NoValue[subnetRow],
+			"ipv6-cidr-block-association.state":           resource.NoValue[subnetRow],
+			"outpost-arn":                                 resource.NoValue[subnetRow],
+		},
+	},
+}
+
+func subnetZone(s subnetRow) []string    { return resource.StringValue(s.Row.Zone) }
+func subnetZoneID(s subnetRow) []string  { return resource.StringValue(model.ZoneID(s.Row.Zone)) }
+func subnetCIDR(s subnetRow) []string    { return resource.PrefixValue(s.Row.CIDR) }
+func subnetDefault(s subnetRow) []string { return resource.BoolValue(s.Row.Default) }
+
+func subnetARN(s *model.Subnet) string {
+	return s.ARNOf("ec2", "subnet/"+s.ID)
+}
+
+func (a *API) describeSubnets(c *action.Call, in *gen.DescribeSubnetsRequest) (*gen.DescribeSubnetsResult, error) {
+	rows, next, err := subnetListing.Page(c, resource.Selection{IDs: in.SubnetIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DescribeSubnetsResult{Subnets: resource.Convert(rows, toSubnet), NextToken: next}, nil
+}
+
+func toSubnet(s subnetRow) *gen.Subnet {
+	return &gen.Subnet{
+		SubnetId:                    &s.Row.ID,
+		SubnetArn:                   new(subnetARN(s.Row)),
+		OwnerId:                     &s.Row.Account,
+		VpcId:                       &s.Row.VPC,
+		AvailabilityZone:            &s.Row.Zone,
+		AvailabilityZoneId:          new(model.ZoneID(s.Row.Zone)),
+		AvailableIpAddressCount:     new(int64(CountFreeAddresses(s.Reader, s.Row))),
+		CidrBlock:                   new(s.Row.CIDR.String()),
+		DefaultForAz:                &s.Row.Default,
+		MapPublicIpOnLaunch:         &s.Row.MapPublicIP,
+		MapCustomerOwnedIpOnLaunch:  new(false),
+		AssignIpv6AddressOnCreation: new(false),
+		EnableDns64:                 new(false),
+		Ipv6Native:                  new(false),
+		Ipv6CidrBlockAssociationSet: []*gen.SubnetIpv6CidrBlockAssociation{},
+		PrivateDnsNameOptionsOnLaunch: &gen.PrivateDnsNameOptionsOnLaunch{
+			HostnameType:                    new(HostnameType(s.Row)),
+			EnableResourceNameDnsARecord:    &s.Row.ARecord,
+			EnableResourceNameDnsAAAARecord: new(false),
+		},
+		State: new("available"),
+		Tags:  resource.ToTags(s.Row.Tags),
+	}
+}
+
+// A subnet's first four addresses and its last one are EC2's own: network, router, DNS,
+// future use, broadcast (Amazon VPC user guide, "Subnet CIDR blocks").
+const (
+	reservedFirst = 4
+	reservedLast  = 1
+)
+
+// subnetSize returns how many addresses a subnet has, reserved ones too.
+func subnetSize(cidr netip.Prefix) uint32 { return 1 << (32 - cidr.Bits()) }
+
+// addressAt returns the n-th address of a subnet.
+func addressAt(cidr netip.Prefix, n uint32) netip.Addr {
+	b := cidr.Masked().Addr().As4()
+	binary.BigEndian.PutUint32(b[:], binary.BigEndian.Uint32(b[:])+n)
+	return netip.AddrFrom4(b)
+}
+
+// reserved reports whether an address of a subnet is one of EC2's own.
+func reserved(cidr netip.Prefix, a netip.Addr) bool {
+	b, base := a.As4(), cidr.Masked().Addr().As4()
+	n := binary.BigEndian.Uint32(b[:]) - binary.BigEndian.Uint32(base[:])
+	return n < reservedFirst || n >= subnetSize(cidr)-reservedLast
+}
+
+// CountFreeAddresses returns the number of addresses that a subnet can still assign.
+func CountFreeAddresses(r store.Reader, s *model.Subnet) int {
+	free := int(subnetSize(s.CIDR)) - reservedFirst - reservedLast
+	return max(free-store.Interfaces.Count(r, "address", store.Key(s.ID, "")), 0)
+}
+
+// pickAddress returns a free address of a subnet: the wanted one, or if wanted is the
+// zero Addr the first free one from a random place on, so that an address just given
+// back is not soon another's.
+func pickAddress(tx *store.Tx, s *model.Subnet, wanted netip.Addr) (netip.Addr, error) {
+	if wanted.IsValid() {
+		switch {
+		case !wanted.Is4() || !s.CIDR.Contains(wanted):
+			return netip.Addr{}, apierr.New("InvalidParameterValue", "Address %s does not fall within the subnet's address range", wanted)
+		case reserved(s.CIDR, wanted):
+			return netip.Addr{}, apierr.New("InvalidParameterValue", "Address %s is in subnet's reserved address range", wanted)
+		case addressTaken(tx, s, wanted):
+			return netip.Addr{}, apierr.New("InvalidIPAddress.InUse", "Address %s is in use.", wanted)
+		}
+		return wanted, nil
+	}
+	usable := subnetSize(s.CIDR) - reservedFirst - reservedLast
+	start, kept := rand.Uint32N(usable), keptBack(tx, s.ID)
+	for i := uint32(0); i < usable; i++ {
+		at := (start + i) % usable
+		a := addressAt(s.CIDR, reservedFirst+at)
+		if slices.ContainsFunc(kept, func(p netip.Prefix) bool { return p.Contains(a) }) {
+			continue
+		}
+		if !addressTaken(tx, s, a) {
+			return a, nil
+		}
+		if a.As4()[3] == 0 && at+255 < usable && blockTaken(tx, s, a) {
+			i += 255
+		}
+	}
+	return netip.Addr{}, apierr.New("InsufficientFreeAddressesInSubnet", "The specified subnet does not have enough free addresses to satisfy the request.")
+}
+
+// blockTaken reports whether interfaces have all 256 addresses from one on that ends in .0.
+func blockTaken(tx *store.Tx, s *model.Subnet, first netip.Addr) bool {
+	return store.Interfaces.Count(tx, "address", store.Key(s.ID, strings.TrimSuffix(first.String(), "0"))) == 256
+}
+
+func addressTaken(tx *store.Tx, s *model.Subnet, a netip.Addr) bool {
+	key := store.Key(s.ID, a.String())
+	return store.Interfaces.Has(tx, "address", key) || store.Strays.Has(tx, "address", key)
+}
