@@ -20,7 +20,9 @@ var (
 var quotas = []quota.Quota{quotaVolumes, quotaImageTasks, quotaTemplates, quotaVersions}
 
 // Quotas returns all quotas of EC2, EBS and VPCs.
-func Quotas() []quota.Quota { return slices.Concat(vpc.Quotas(), quotas, capacityQuotas()) }
+func Quotas() []quota.Quota {
+	return slices.Concat(vpc.Quotas(), quotas, vpc.FilterQuotas(), capacityQuotas())
+}
 
 // QuotaNames returns the names of the quotas that Deps.Quotas may have, sorted, with their
 // defaults.

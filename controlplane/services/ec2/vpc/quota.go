@@ -34,11 +34,17 @@ var (
 	quotaFlowLogs         = quota.Quota{Name: "flow-logs-per-resource", Default: 2, Error: "FlowLogsLimitExceeded", Noun: "flow logs of the resource", AWS: "vpc", Title: "Flow logs per resource"}
 )
 
-// Quotas returns the quotas of the network actions.
+// Quotas returns the quotas of VPCs, subnets, routes, gateways, addresses and peering.
 func Quotas() []quota.Quota {
 	return []quota.Quota{
 		quotaVPCs, quotaBlocks, quotaSubnets, quotaRouteTables, quotaRoutes, quotaGateways, quotaEgressGateways, quotaNATGateways,
 		quotaConnectEndpoints, AddressesQuota, quotaPeerings, quotaPendingPeerings,
+	}
+}
+
+// FilterQuotas returns the quotas of interfaces, packet filters and diagnostics.
+func FilterQuotas() []quota.Quota {
+	return []quota.Quota{
 		quotaGroupRules, InterfaceGroupsQuota, quotaGroups, quotaACLs, quotaACLEntries, quotaInterfaces, quotaPrefixLists, quotaPrefixEntries, quotaFlowLogs,
 		quotaInsightsPaths, quotaInsightsAnalyses,
 	}

@@ -13,7 +13,7 @@ import (
 // reference, "Error codes for the Amazon EC2 API". Their spelling follows no rule.
 type IDKind struct {
 	Prefix        string
-	MalformedCode string // the same as NotFoundCode where EC2 makes no difference
+	MalformedCode string // equal to NotFoundCode if EC2 has only one code
 	NotFoundCode  string
 	noun          string // of the message: "vpc ID"
 	ByPrefix      bool   // an id with the prefix is never reported as malformed
