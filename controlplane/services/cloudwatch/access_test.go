@@ -32,7 +32,7 @@ func withInstance(t *testing.T) *servicetest.Caller {
 func fire(root *servicetest.Caller) bool {
 	root.Do(`SetAlarmState {"AlarmName":"idle","StateValue":"OK","StateReason":"test"}`)
 	root.Do(`SetAlarmState {"AlarmName":"idle","StateValue":"ALARM","StateReason":"test"}`)
-	return store.Instances.Get(root.DB.Stale(), root.Vars["instance"]).Desired == model.DesiredTerminated
+	return store.Instances.Get(root.DB.Stale(), root.Vars["instance"]).Desired == model.WantTerminated
 }
 
 func wantFinding(t *testing.T, root *servicetest.Caller, want string) {

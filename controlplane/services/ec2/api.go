@@ -77,7 +77,8 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: wire.EC2, Register: a.register, Quotas: Quotas(),
 			Tags: resourceTags, TagKey: "ec2:ResourceTag",
-			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
+			Findings: a.findings,
+			Loops:    []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
 		}
 	}
 }

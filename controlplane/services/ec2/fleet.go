@@ -80,7 +80,7 @@ func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen
 	in := new(*request)
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface")
 	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags["fleet"]}
-	if err := cmp.Or(err, a.setFleet(c, f, in)); err != nil {
+	if err := cmp.Or(err, a.setFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
 	if store.Fleets.Count(c, "account", c.Account) >= maxFleets {
@@ -131,6 +131,11 @@ func (a *API) modifyFleet(c *action.Call, in *gen.ModifyFleetRequest) (*gen.Modi
 	overlay(next.TargetCapacitySpecification, new(ptr.Val(in.TargetCapacitySpecification)))
 	if err := a.setFleet(c, f, next); err != nil {
 		return nil, err
+	}
+	if len(in.LaunchTemplateConfigs) > 0 {
+		if err := a.delegateFleet(c, f); err != nil {
+			return nil, err
+		}
 	}
 	return &gen.ModifyFleetResult{Return: new(true)}, store.Fleets.Put(c.Tx, f)
 }

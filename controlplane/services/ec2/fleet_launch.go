@@ -143,6 +143,13 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 			var place scheduler.Placement
 			l, err := a.fleetLaunch(c, options[n], spot)
 			if err == nil {
+				for kind := range tags {
+					l.tags[kind] = l.tags[kind].Clone()
+					maps.Copy(l.tags[kind], tags[kind])
+				}
+				err = a.checkFleetLaunch(c, l)
+			}
+			if err == nil {
 				place, err = a.placeLaunch(c, l)
 			}
 			if e, ok := errors.AsType[*apierr.Error](err); ok {
@@ -152,10 +159,6 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 				continue
 			} else if err != nil {
 				return nil, err
-			}
-			for kind := range tags {
-				l.tags[kind] = l.tags[kind].Clone()
-				maps.Copy(l.tags[kind], tags[kind])
 			}
 			l.tags["instance"][fleetTags[isSpotFleet(f.ID)]] = f.ID
 			if _, err := a.launchAt(new(*c), l, place); err != nil { // what the call has made is the fleet
@@ -208,13 +211,26 @@ func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duratio
 			err = trimFleet(c, f, in)
 		}
 		if err == nil {
-			_, err = a.fillFleet(c, f, in)
+			err = a.fillAsAuthor(c, f, in)
 		}
 	}
 	if err != nil || slices.Equal(f.Members, was.Members) && f.Failure.Code == was.Failure.Code && f.Deleted.Equal(was.Deleted) {
 		return again, err
 	}
 	return again, fleetTable(f.ID).Put(c.Tx, f)
+}
+
+// fillAsAuthor records in the fleet if its author is gone, so that the rest of the fleet's turn is not undone.
+func (a *API) fillAsAuthor(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
+	author, err := a.env.ActFor(c.Context, c.Tx, f.Owned, f.ActsFor, fleetARN(f))
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		f.Failure = model.Reason{Code: e.Code, Message: e.Message}
+		return nil
+	}
+	if err == nil {
+		_, err = a.fillFleet(author, f, in)
+	}
+	return err
 }
 
 // trimFleet drops instances that have ended, and ends those that are too many or unhealthy. One that did not last a

@@ -236,7 +236,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.place, err = a.resolvePlacement(c, l); err != nil {
 		return nil, err
 	}
-	return l, resolveMarket(c, l)
+	return l, a.resolveMarket(c, l)
 }
 
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.

@@ -69,15 +69,16 @@ func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
 func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (again time.Duration, err error) {
 	meta := store.Meta{Action: "SpotMarket", Actor: "spot.amazonaws.com"}
 	err = db.Update(ctx, meta, func(tx *store.Tx) (err error) {
-		as := func(o model.Owned) *action.Call {
-			return &action.Call{Tx: tx, Context: ctx, Account: o.Account, Region: o.Region, Actor: meta.Actor, Identity: action.Identity{Account: o.Account, Region: o.Region, Service: "ec2", User: "root", Secure: true}}
+		own := func(o model.Owned) *action.Call { // a zero delegation cannot fail
+			c, _ := m.api.env.ActFor(ctx, tx, o, model.Delegation{}, meta.Actor)
+			return c
 		}
 		if r := store.SpotRequests.Get(tx, key); r != nil {
-			again, err = m.api.reconcileRequest(as(r.Owned), new(*r))
+			again, err = m.api.reconcileRequest(own(r.Owned), new(*r))
 		} else if f := fleetTable(key).Get(tx, key); f != nil {
-			again, err = m.api.reconcileFleet(as(f.Owned), new(*f))
+			again, err = m.api.reconcileFleet(own(f.Owned), new(*f))
 		} else if store.SpotRequests.Has(tx, "region", key) {
-			again, err = marketEvery, m.api.reconcileZones(as(model.Owned{Region: key}))
+			again, err = marketEvery, m.api.reconcileZones(own(model.Owned{Region: key}))
 		}
 		return err
 	})
@@ -165,7 +166,15 @@ func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Durat
 
 func (a *API) launchRequest(c *action.Call, r *model.SpotRequest) error {
 	in := unpacked[gen.RunInstancesRequest](r.Launch)
-	in.MinCount, in.MaxCount, in.LaunchTemplate = new(int64(1)), new(int64(1)), nil // it has what the template said
+	in.MinCount, in.MaxCount = new(int64(1)), new(int64(1))
+	c, err := a.env.ActFor(c.Context, c.Tx, r.Owned, r.ActsFor, r.ARNOf("ec2", spotRequests.Name+"/"+r.ID))
+	if err != nil {
+		return err
+	}
+	if err := a.checkSpotLaunch(c, *in); err != nil {
+		return err
+	}
+	in.LaunchTemplate = nil // the request has the template's values
 	l, err := a.resolveLater(c, in)
 	if err != nil {
 		return err

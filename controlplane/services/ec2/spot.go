@@ -49,7 +49,7 @@ func unpacked[T any](text []byte) *T {
 }
 
 // resolveMarket reads a launch's market options.
-func resolveMarket(c *action.Call, l *launch) (err error) {
+func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 	m := l.in.InstanceMarketOptions
 	if m == nil {
 		return nil
@@ -69,6 +69,9 @@ func resolveMarket(c *action.Call, l *launch) (err error) {
 		return apierr.New("InvalidParameterValue", "Invalid value '%s' for the maximum price. It is a positive number, such as 0.05.", apierr.Clip(*o.MaxPrice))
 	case r.Action == "stop" && !r.Persistent:
 		return apierr.New("InvalidParameterCombination", "The request with type 'one-time' is not supported when instanceInterruptionBehavior is set to 'stop'.")
+	}
+	if r.ActsFor, err = a.env.Delegate(c, spotPrincipal, "", ""); err != nil {
+		return err
 	}
 	l.spot, l.place.Preference = r, "none"
 	r.Launch, err = json.Marshal(l.in)
@@ -154,7 +157,7 @@ func (a *API) resolveLater(c *action.Call, in *gen.RunInstancesRequest) (*launch
 	return a.resolve(c, in)
 }
 
-// laterAccess adds what such a launch is about. The caller must be allowed it now: nobody asks when it is made.
+// laterAccess adds what such a launch is about. It is checked now, so that the caller gets the refusal at once.
 func (a *API) laterAccess(r *accessOf, as string, in *gen.RunInstancesRequest) {
 	if checkRunInstances(in) != nil {
 		return // the action says so

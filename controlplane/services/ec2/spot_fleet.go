@@ -101,7 +101,7 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 	in := new(*request.SpotFleetRequestConfig)
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, spotFleets.Name)
 	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[spotFleets.Name]}
-	if err := cmp.Or(err, a.setSpotFleet(c, f, in)); err != nil {
+	if err := cmp.Or(err, a.setSpotFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
 	for other := range resource.OwnedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
@@ -135,6 +135,11 @@ func (a *API) modifySpotFleet(c *action.Call, in *gen.ModifySpotFleetRequestRequ
 	overlay(next, alike[gen.SpotFleetRequestConfigData](in))
 	if err := a.setSpotFleet(c, f, next); err != nil {
 		return nil, err
+	}
+	if len(in.LaunchTemplateConfigs) > 0 {
+		if err := a.delegateFleet(c, f); err != nil {
+			return nil, err
+		}
 	}
 	return &gen.ModifySpotFleetRequestResponse{Return: new(true)}, store.SpotFleets.Put(c.Tx, f)
 }

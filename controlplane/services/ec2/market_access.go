@@ -1,0 +1,91 @@
+package ec2
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Fleets and Spot requests launch with the permissions that their author has at that moment, because a launch template
+// or a parameter can change after the request. They end their own instances without a further check.
+
+const spotPrincipal = "spot.amazonaws.com"
+
+func fleetARN(f *model.Fleet) string {
+	if isSpotFleet(f.ID) {
+		return f.ARNOf("ec2", spotFleets.Name+"/"+f.ID)
+	}
+	return f.ARNOf("ec2", fleets.Name+"/"+f.ID)
+}
+
+// delegateFleet makes the caller the author of a fleet.
+func (a *API) delegateFleet(c *action.Call, f *model.Fleet) (err error) {
+	service := "ec2fleet.amazonaws.com"
+	if isSpotFleet(f.ID) {
+		service = "spotfleet.amazonaws.com"
+	}
+	f.ActsFor, err = a.env.Delegate(c, service, "", fleetARN(f))
+	return err
+}
+
+// checkFleetLaunch returns an error unless the caller may run a fleet's launch, with the tags that the fleet adds.
+func (a *API) checkFleetLaunch(c *action.Call, l *launch) error {
+	in := *l.in
+	in.TagSpecifications = nil
+	for _, kind := range slices.Sorted(maps.Keys(l.tags)) {
+		if len(l.tags[kind]) > 0 {
+			tags := kit.TagList(l.tags[kind], func(k, v *string) *gen.Tag { return &gen.Tag{Key: k, Value: v} })
+			in.TagSpecifications = append(in.TagSpecifications, &gen.TagSpecification{ResourceType: &kind, Tags: tags})
+		}
+	}
+	return a.env.Check(c, "ec2:RunInstances", &in)
+}
+
+// checkSpotLaunch returns an error unless the caller may run a Spot request's launch by one of the two actions that
+// create such requests.
+func (a *API) checkSpotLaunch(c *action.Call, in gen.RunInstancesRequest) error {
+	if _, err := a.withTemplate(c, &in); err != nil {
+		in.LaunchTemplate = nil // it was deleted, and the request has its values
+	}
+	err := a.env.Check(c, "ec2:RunInstances", &in)
+	if err == nil {
+		return nil
+	}
+	resources := func() []wire.Resource { return a.env.Registry.WithResourceTags(c, a.resources(c, "RunInstances", &in)) }
+	if a.env.Access.Authorize(c, wire.Access{Action: "ec2:RequestSpotInstances", Resources: resources}) == nil {
+		return nil
+	}
+	return err
+}
+
+// findings lists the active fleets that launch as the account's root, and those that may no longer launch.
+func (a *API) findings(ctx context.Context, tx *store.Tx) (out []kit.Finding) {
+	for _, table := range []*store.Table[model.Fleet]{store.Fleets, store.SpotFleets} {
+		for f := range table.List(tx) {
+			if !f.Deleted.IsZero() || *requestOf(f).Type != "maintain" {
+				continue
+			}
+			problem := ""
+			switch _, err := a.env.ActFor(ctx, tx, f.Owned, f.ActsFor, fleetARN(f)); {
+			case err != nil:
+				problem = apierr.From(err).Message
+			case f.Failure.Code == "UnauthorizedOperation":
+				problem = "Its last launch was refused: " + f.Failure.Message
+			case f.ActsFor.Service == "":
+				problem = "It launches as the account's root, because its author is not known. Set its launch templates again."
+			default:
+				continue
+			}
+			out = append(out, kit.Finding{Resource: fleetARN(f), Problem: problem})
+		}
+	}
+	return out
+}
