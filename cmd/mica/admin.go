@@ -4,20 +4,24 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 // adminClient speaks to the running mica of this host over its socket.
 type adminClient struct {
 	socket string
-	cfg    *config
+	cfg    *daemon.Config
 	http   *http.Client
 }
 
@@ -26,7 +30,7 @@ func newAdminClient(cmd *cobra.Command) (*adminClient, error) {
 	if err != nil {
 		return nil, err
 	}
-	socket := cfg.adminSocket()
+	socket := cfg.AdminSocket()
 	return &adminClient{socket: socket, cfg: cfg, http: &http.Client{Transport: &http.Transport{
 		ExpectContinueTimeout: time.Minute, // for requests that say so: a refusal comes before the body is sent
 		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -78,4 +82,18 @@ func (c *adminClient) send(req *http.Request) (*http.Response, error) {
 		return nil, fmt.Errorf("%s", strings.TrimSpace(string(b)))
 	}
 	return resp, nil
+}
+
+// unreachable says why no server answers on this machine's socket, by what its data folder
+// says that the machine is.
+func (c *adminClient) unreachable(err error) error {
+	return fmt.Errorf("cannot reach mica at %s: %w. %s", c.socket, plain(err), c.cfg.UnreachableAdvice(err))
+}
+
+// plain returns the system's own error, without what the HTTP client puts before it.
+func plain(err error) error {
+	if errno, ok := errors.AsType[syscall.Errno](err); ok {
+		return errno
+	}
+	return err
 }

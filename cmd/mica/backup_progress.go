@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"slices"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 func backupProgressCommand() *cobra.Command {
@@ -74,17 +74,9 @@ func describeProgress(p backup.Progress) string {
 // runRestored runs `mica up` on a prepared data directory until the restore has ended.
 func runRestored(cmd *cobra.Command) error {
 	c, err := newAdminClient(cmd) // it reads the settings that the restore has written
-	if err == nil {
-		err = c.cfg.check()
-	}
 	if err != nil {
 		return err
 	}
-	log, err := newLogger(c.cfg)
-	if err != nil {
-		return err
-	}
-	slog.SetDefault(log)
 	ctx, stop := context.WithCancelCause(cmd.Context())
 	defer stop(nil)
 	outcome := make(chan error, 1)
@@ -94,7 +86,7 @@ func runRestored(cmd *cobra.Command) error {
 			stop(context.Canceled)
 		}()
 	}
-	if err := up(ctx, c.cfg, log, ready); err != nil {
+	if err := daemon.Up(ctx, c.cfg, ready); err != nil {
 		return err
 	}
 	if cmd.Context().Err() != nil {

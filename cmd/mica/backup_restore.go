@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/snapshot"
 	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -27,7 +28,7 @@ type cloudRestore struct {
 	list, dryRun, quick, partial, trial, stopped, up bool
 
 	cmd   *cobra.Command
-	cfg   *config
+	cfg   *daemon.Config
 	infos map[string]cluster.BackupInfo // by the name of the state
 }
 
@@ -44,7 +45,7 @@ func backupRestoreCommand() *cobra.Command {
 			return r.run(args[0])
 		},
 	}
-	upFlags(c)
+	daemon.UpFlags(c.Flags())
 	f := c.Flags()
 	f.VisitAll(func(flag *pflag.Flag) { flag.Hidden = flag.Name != "cluster-listen" })
 	f.StringVar(&r.key, "key", "", "the `key` that mica backup on printed, or @FILE")
@@ -78,7 +79,7 @@ func parseBackupTime(text string) (time.Time, error) {
 
 func (r *cloudRestore) source(place string) (*backup.Source, error) {
 	src := &backup.Source{Call: snapshot.Caller{}.Call, From: r.from, Quick: r.quick, Open: r.open}
-	text, err := secretText("key", r.key)
+	text, err := daemon.SecretText("key", r.key)
 	if err != nil {
 		return nil, err
 	}
@@ -98,11 +99,11 @@ func (r *cloudRestore) source(place string) (*backup.Source, error) {
 // open reads a saved state with the keys that it contains, and those of this machine's key file.
 func (r *cloudRestore) open(name string, saved []byte) (*backup.Saved, error) {
 	keys := new(seal.Keyring)
-	info, replica, err := readState(saved, func(info cluster.BackupInfo) (*seal.Keyring, error) {
+	info, replica, err := daemon.ReadState(saved, func(info cluster.BackupInfo) (*seal.Keyring, error) {
 		if info.Secrets != nil {
 			return keys, keys.Add(info.Secrets.KeyFile)
 		}
-		local, err := seal.Load(r.cfg.keyFile())
+		local, err := seal.Load(r.cfg.KeyPath())
 		if err != nil {
 			return nil, err
 		}
@@ -123,10 +124,10 @@ func (r *cloudRestore) run(place string) (err error) {
 	if r.list {
 		return r.printStates(src)
 	}
-	if r.up && !r.dryRun && r.cfg.restoreStep() == restoreStarted { // an earlier run was interrupted
+	if r.up && !r.dryRun && r.cfg.RestoreStarted() { // an earlier run was interrupted
 		return runRestored(r.cmd)
 	}
-	if err := r.cfg.checkRestoreTarget(); err != nil && !r.dryRun {
+	if err := r.cfg.CheckRestoreTarget(); err != nil && !r.dryRun {
 		return err
 	}
 	plan, err := src.Plan(r.cmd.Context())
@@ -209,4 +210,16 @@ func (r *cloudRestore) printNextSteps() {
 		start = fmt.Sprintf("mica server --data-dir %s --cluster-listen %s, and join hosts with new tokens", r.cfg.DataDir, r.cfg.ClusterListen)
 	}
 	fmt.Fprintf(r.cmd.OutOrStdout(), "%s is prepared. Start it: %s\n`mica backup progress --wait` then shows when everything is back.\n", r.cfg.DataDir, start)
+}
+
+// asCluster reports whether the directory is for `mica server`. With --up it is for `mica up`, which others may join.
+func (r *cloudRestore) asCluster() bool { return r.cfg.ClusterListen != "" && !r.up }
+
+// prepare writes the data directory, and names the keys that the operator still has to copy there.
+func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
+	opt := daemon.RestoreOptions{Trial: r.trial, Stopped: r.stopped, Cluster: r.asCluster()}
+	if err := daemon.PrepareRestore(r.cmd.Context(), r.cfg, plan, r.infos[plan.State.Name], opt); err != nil {
+		return err
+	}
+	return lackingKeys(r.cmd, r.cfg, plan.DB().Stale())
 }

@@ -4,21 +4,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/pki"
 )
 
@@ -41,7 +37,7 @@ func clusterBackupCommand() *cobra.Command {
 			if err := keepBackup(cmd, backupFile(args[0], time.Now()), resp.Body); err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Its secrets, access keys among them, are good only with the key file, which is not in it: keep a copy of %s elsewhere.\n", c.cfg.keyFile())
+			fmt.Fprintf(cmd.OutOrStdout(), "Its secrets, access keys among them, are good only with the key file, which is not in it: keep a copy of %s elsewhere.\n", c.cfg.KeyPath())
 			return nil
 		},
 	}
@@ -111,14 +107,11 @@ func clusterRestoreCommand() *cobra.Command {
 				return err
 			}
 			cfg, err := loadConfig(cmd)
-			if err == nil {
-				err = cfg.makeDirs()
-			}
 			if err != nil {
 				return err
 			}
 			err = cluster.ReadBackup(path, func(info cluster.BackupInfo, state io.Reader) error {
-				if err := restore(cfg, info, state); err != nil {
+				if err := daemon.RestoreServer(cfg, info, state); err != nil {
 					return err
 				}
 				fmt.Fprintf(cmd.OutOrStdout(), "restored %s: version %d of the state, of %s; start it: mica server --data-dir %s\n", path, info.Rev, info.At.Format(time.RFC3339), cfg.DataDir)
@@ -130,13 +123,13 @@ func clusterRestoreCommand() *cobra.Command {
 			return cluster.ReadBackup(path, func(_ cluster.BackupInfo, state io.Reader) error { return showHosts(cmd, cfg, state) })
 		},
 	}
-	clusterFlags(c, ":"+join.DefaultPort)
+	daemon.ClusterFlags(c.Flags())
 	return c
 }
 
 // showHosts says which hosts of a backup the server that was made of it will let in.
-func showHosts(cmd *cobra.Command, cfg *config, state io.Reader) error {
-	ca, err := pki.Open(cfg.pkiDir())
+func showHosts(cmd *cobra.Command, cfg *daemon.Config, state io.Reader) error {
+	ca, err := pki.Open(cfg.PKIDir())
 	if err != nil {
 		return err
 	}
@@ -152,58 +145,6 @@ func showHosts(cmd *cobra.Command, cfg *config, state io.Reader) error {
 		printMembers(cmd, hosts)
 	}
 	return nil
-}
-
-func restore(cfg *config, info cluster.BackupInfo, state io.Reader) error {
-	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
-	if err != nil {
-		return err
-	}
-	if files, err := os.ReadDir(cfg.raftDir()); err == nil && len(files) > 0 { // an empty one is where a disk is mounted
-		return fmt.Errorf("%s has a state already", cfg.DataDir)
-	}
-	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
-		return err
-	}
-	ca, err := pki.Open(cfg.pkiDir())
-	if err != nil {
-		return err
-	}
-	cfg.serverOnly = true
-	member, err := ownMember(cfg, ca)
-	if err == nil && member == nil {
-		member, err = firstMember(cfg, ca, "")
-	}
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
-		return err
-	}
-	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)
-	if err != nil {
-		return err
-	}
-	// Last: with it the directory is a server's.
-	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), member.Identity().ID)
-}
-
-// ownMember returns the certificate of the data directory's own server, by whose key hosts know it. It
-// removes one that came with another server's folder.
-func ownMember(cfg *config, ca *pki.Authority) (*pki.Member, error) {
-	id, err := os.ReadFile(filepath.Join(cfg.DataDir, "server-id"))
-	if err == nil {
-		member, err := pki.OpenMember(cfg.pkiDir())
-		if err == nil && member != nil && member.Identity().ID == strings.TrimSpace(string(id)) && member.Digest() == ca.Digest() {
-			return member, nil
-		}
-	}
-	for _, name := range []string{"member.pem", "next-member.pem"} {
-		if err := os.Remove(filepath.Join(cfg.pkiDir(), name)); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return nil, err
-		}
-	}
-	return nil, nil
 }
 
 const recoverWarning = `This makes the server of %s the only one of its cluster, because too many others are lost for good.
@@ -229,40 +170,14 @@ func clusterRecoverCommand() *cobra.Command {
 				fmt.Fprintf(cmd.ErrOrStderr(), recoverWarning, cfg.DataDir)
 				return errors.New("nothing was done")
 			}
-			address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
-			if err != nil {
-				return err
-			}
-			id := aloneID
-			if member, err := pki.OpenMember(cfg.pkiDir()); err != nil {
-				return err
-			} else if member != nil {
-				id = member.Identity().ID
-			}
-			if ca, err := pki.OpenExisting(cfg.pkiDir()); err != nil {
-				return err
-			} else if ca == nil { // it makes a new one, and a certificate by that
-				if err := os.RemoveAll(filepath.Join(cfg.pkiDir(), "member.pem")); err != nil {
-					return err
-				}
-			}
-			if err := cluster.MarkAlone(cfg.DataDir); err != nil {
-				return err
-			}
-			err = consensus.Recover(consensus.Config{ID: id, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address)
-			if errors.Is(err, consensus.ErrInUse) {
-				return errors.New("the server runs: end it first")
-			}
-			if err == nil {
-				err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), id)
-			}
+			id, err := daemon.Recover(cfg)
 			if err == nil {
 				fmt.Fprintf(cmd.OutOrStdout(), "%s is alone now; start it: mica server --data-dir %s\n", id, cfg.DataDir)
 			}
 			return err
 		},
 	}
-	clusterFlags(c, ":"+join.DefaultPort)
+	daemon.ClusterFlags(c.Flags())
 	c.Flags().BoolVar(&yes, "yes", false, "do it: the other servers are lost for good")
 	return c
 }

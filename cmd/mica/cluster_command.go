@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 func tokenCommand() *cobra.Command {
@@ -42,7 +43,7 @@ func tokenCreateCommand() *cobra.Command {
 			"instead, now and later: what the host says then waits for `mica host approve`.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if memory != "" {
-				mib, err := size(memory)
+				mib, err := daemon.ParseSize(memory)
 				if err != nil {
 					return fmt.Errorf("--memory: %w", err)
 				}

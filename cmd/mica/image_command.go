@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/download"
 )
 
@@ -92,7 +93,7 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	c.Flags().StringVar(&in.Name, "name", "", "the AMI's name")
 	c.Flags().StringVar(&in.Description, "description", "", "the AMI's description")
 	c.Flags().StringVar(&in.Region, "region", "", "the AMI's region (default: the first)")
-	c.Flags().StringVar(&in.Arch, "arch", arch(), "architecture of its programs")
+	c.Flags().StringVar(&in.Arch, "arch", daemon.Arch(), "architecture of its programs")
 	c.Flags().StringVar(&in.BootMode, "boot-mode", "", "legacy-bios, uefi or uefi-preferred (default: what the disk looks like)")
 	c.Flags().BoolVar(&in.SecureBoot, "secure-boot", false, "have its guests start only what is signed; with --boot-mode uefi")
 	c.Flags().StringVar(&in.TPM, "tpm", "", "give its guests a TPM: v2.0; with --boot-mode uefi")

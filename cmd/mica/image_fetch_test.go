@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 const digest = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
@@ -25,7 +26,7 @@ const digest = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 func admin(t *testing.T, h http.HandlerFunc) (runDir string) {
 	t.Helper()
 	runDir = t.TempDir()
-	l, err := net.Listen("unix", (&config{RunDir: runDir}).adminSocket())
+	l, err := net.Listen("unix", (&daemon.Config{RunDir: runDir}).AdminSocket())
 	if err != nil {
 		t.Fatal(err)
 	}

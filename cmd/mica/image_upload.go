@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 const (
@@ -73,7 +74,7 @@ Run the same command again after a break: it goes on where it was. It needs qemu
 	clientFlags(c)
 	c.Flags().StringVar(&name, "name", "", "the AMI's name (default: the file's)")
 	c.Flags().StringVar(&description, "description", "", "the AMI's description")
-	c.Flags().StringVar(&architecture, "arch", arch(), "architecture of its programs")
+	c.Flags().StringVar(&architecture, "arch", daemon.Arch(), "architecture of its programs")
 	c.Flags().StringVar(&mode, "boot-mode", "", "legacy-bios, uefi or uefi-preferred (default: what the disk looks like)")
 	c.Flags().StringVar(&format, "format", "", "format that the disk must have (default: any)")
 	return c

@@ -1,6 +1,5 @@
-// Command mica is the whole of Mica: server, agent and the tools for both. It reads
-// flags, environment and file into a configuration and starts what that says; it
-// decides nothing itself.
+// Command mica is the whole of Mica: server, agent and the tools for both. This package has the commands and their
+// output. The settings and the long-running processes are in internal/daemon.
 package main
 
 import (
@@ -12,6 +11,8 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 // version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.
@@ -28,6 +29,7 @@ func builtVersion(linked string, info *debug.BuildInfo) string {
 func main() {
 	info, _ := debug.ReadBuildInfo()
 	version = builtVersion(version, info)
+	daemon.Version = version
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := root().ExecuteContext(ctx); err != nil {
@@ -44,8 +46,7 @@ func root() *cobra.Command {
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
-	c.PersistentFlags().String("config", "", "configuration file (YAML); MICA_* in the environment and flags win over it")
-	globalFlags(c.PersistentFlags())
+	daemon.GlobalFlags(c.PersistentFlags())
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), tokenCommand(), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
 	c.AddCommand(quotaCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), instanceCommand(), backupCommand())

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -54,8 +55,8 @@ func printSealKeys(method string) func(*cobra.Command, *adminClient, []string) e
 }
 
 // lackingKeys says which keys a restored state was sealed with that this machine's key file lacks.
-func lackingKeys(cmd *cobra.Command, cfg *config, v store.View) error {
-	keys, err := seal.Load(cfg.keyFile())
+func lackingKeys(cmd *cobra.Command, cfg *daemon.Config, v store.View) error {
+	keys, err := seal.Load(cfg.KeyPath())
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 func adoptCommand() *cobra.Command {
@@ -67,7 +68,7 @@ func printStray(w io.Writer, s *adminapi.StrayView) {
 }
 
 // unknownGuests checks that the servers know all guests of this host.
-func unknownGuests(cfg *config) doctor.Check {
+func unknownGuests(cfg *daemon.Config) doctor.Check {
 	check := doctor.Check{Name: "unknown guests", Status: doctor.Pass, Detail: "none"}
 	kept, err := assigned.Kept(cfg.DataDir)
 	switch {

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/coreos/go-systemd/v22/daemon"
-	"github.com/spf13/cobra"
+	sd "github.com/coreos/go-systemd/v22/daemon"
+	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/hostagent/serverlink"
 	"github.com/micacloud/mica/internal/atomicfile"
@@ -21,73 +21,54 @@ import (
 	"github.com/micacloud/mica/internal/seal"
 )
 
-func agentCommand() *cobra.Command {
-	c := &cobra.Command{
-		Use:   "agent",
-		Short: "Run this host for a cluster: its guests, their network and metadata",
-		Long: "Run this host for a cluster. It joins once, with --join and a token that\n" +
-			"`mica token create --role agent` made on a server; after that it finds the servers by itself.\n" +
-			"Guests belong to libvirt: ending this process, in whatever way, does not stop them.",
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := loadConfig(cmd)
-			if err != nil {
-				return err
-			}
-			if err := cfg.makeDirs(); err != nil {
-				return err
-			}
-			log, err := logTo(cfg)
-			if err != nil {
-				return err
-			}
-			lock, err := cfg.lockHost(cmd.Context()) // before a second host joins from here, too
-			if err != nil {
-				return err
-			}
-			defer lock.Close()
-			up, err := serverlink.Open(cfg.agentDir(), log)
-			switch {
-			case err != nil:
-			case up == nil || cfg.joinsAnother(up):
-				up, err = joinHost(cmd.Context(), cfg, log, hostIDFile)
-			case cfg.Token != "" && up.WasRemoved(cmd.Context()):
-				up = joinAsNewHost(cmd.Context(), cfg, log, up)
-			}
-			if err == nil {
-				err = cfg.keepHostID(up.ID())
-			}
-			if err != nil {
-				return err
-			}
-			if cfg, err = loadConfig(cmd); err != nil { // with what the servers told
-				return err
-			}
-			cfg.hostOnly = true
-			if zone, _ := cmd.Flags().GetString("zone"); zone != "" {
-				cfg.HostZone = zone
-			}
-			if err := cfg.check(); err != nil {
-				return err
-			}
-			return runAgent(cmd.Context(), cfg, log, up)
-		},
+// RunAgent runs `mica agent` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
+func RunAgent(ctx context.Context, flags *pflag.FlagSet) error {
+	cfg, err := Load(flags)
+	if err != nil {
+		return err
 	}
-	hostFlags(c)
-	joinFlags(c)
-	c.Flags().String("zone", "", "zone of this host, a letter or a full name (default: the first)")
-	c.Flags().String("listen-metrics", "", "address where anybody may read /metrics, such as 127.0.0.1:9180; empty for none")
-	c.Flags().Lookup("host-zone").Hidden = true
-	c.Flags().StringSlice("region", []string{"us-east-1"}, "regions that are served")
-	_ = c.Flags().MarkHidden("region") // the servers say which
-	return c
+	if err := cfg.makeDirs(); err != nil {
+		return err
+	}
+	log, err := logTo(cfg)
+	if err != nil {
+		return err
+	}
+	lock, err := cfg.lockHost(ctx) // before a second host joins from here, too
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	up, err := serverlink.Open(cfg.agentDir(), log)
+	switch {
+	case err != nil:
+	case up == nil || cfg.joinsAnother(up):
+		up, err = joinHost(ctx, cfg, log, hostIDFile)
+	case cfg.Token != "" && up.WasRemoved(ctx):
+		up = joinAsNewHost(ctx, cfg, log, up)
+	}
+	if err == nil {
+		err = cfg.keepHostID(up.ID())
+	}
+	if err != nil {
+		return err
+	}
+	if cfg, err = Load(flags); err != nil { // with what the servers told
+		return err
+	}
+	cfg.hostOnly = true
+	if zone, _ := flags.GetString("zone"); zone != "" {
+		cfg.HostZone = zone
+	}
+	if err := cfg.Check(); err != nil {
+		return err
+	}
+	return serveHost(ctx, cfg, log, up)
 }
-
-func (c *config) agentDir() string { return filepath.Join(c.DataDir, "agent") }
 
 // joinsAnother reports whether the token that was given is of another cluster than the
 // host is in: one that was restored from a backup has a new authority.
-func (c *config) joinsAnother(up *serverlink.Link) bool {
+func (c *Config) joinsAnother(up *serverlink.Link) bool {
 	token, addresses, err := c.joining()
 	if err == nil {
 		up.Seed(addresses)
@@ -104,7 +85,7 @@ const (
 
 // keepHostID writes down which host this is: the certificate says so, and may have come just
 // before a crash.
-func (c *config) keepHostID(id string) error {
+func (c *Config) keepHostID(id string) error {
 	if err := os.Remove(filepath.Join(c.agentDir(), nextIDFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -116,7 +97,7 @@ func (c *config) keepHostID(id string) error {
 
 // isNewHost reports whether this machine has nothing by which it would be a certain host. One
 // that has assignments and no id lost that, and may be given it again.
-func (c *config) isNewHost() bool {
+func (c *Config) isNewHost() bool {
 	has := func(name string) bool { return exists(filepath.Join(c.agentDir(), name)) }
 	return !has("member.pem") && !(has(hostIDFile) && has("assignments"))
 }
@@ -124,7 +105,7 @@ func (c *config) isNewHost() bool {
 // joinAsNewHost makes a host that was removed a new one, if the token that it was given is good. If
 // not, which may be the token that it joined with at first, the agent runs as before: guests
 // need it.
-func joinAsNewHost(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
+func joinAsNewHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
 	next, err := joinHost(ctx, cfg, log, nextIDFile)
 	if err != nil {
 		log.Error("this host was removed from the cluster, and the token that was given does not let it join again", "host_id", up.ID(), "err", err)
@@ -136,7 +117,7 @@ func joinAsNewHost(ctx context.Context, cfg *config, log *slog.Logger, up *serve
 
 // joinHost makes this machine a host of the cluster that cfg.Join names, with the id that is in
 // a file of the agent's folder.
-func joinHost(ctx context.Context, cfg *config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
+func joinHost(ctx context.Context, cfg *Config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
 	if len(cfg.Join) == 0 {
 		return nil, fmt.Errorf("%s has no host yet: --join with --token joins a cluster", cfg.DataDir)
 	}
@@ -144,7 +125,7 @@ func joinHost(ctx context.Context, cfg *config, log *slog.Logger, idFile string)
 	if err != nil {
 		return nil, err
 	}
-	request := join.Request{Name: cfg.HostName, Version: version, New: cfg.isNewHost()}
+	request := join.Request{Name: cfg.HostName, Version: Version, New: cfg.isNewHost()}
 	if request.ID, err = keptID(filepath.Join(cfg.agentDir(), idFile), ids.Host); err != nil {
 		return nil, err
 	}
@@ -164,16 +145,16 @@ func joinHost(ctx context.Context, cfg *config, log *slog.Logger, idFile string)
 }
 
 // hostKeys are a host's own, for what is secret in its files: servers share theirs, and a host has none of them.
-func (c *config) hostKeys() (*seal.Keyring, error) {
-	keys, err := seal.Load(strings.TrimSuffix(c.keyFile(), ".key") + ".host.key")
+func (c *Config) hostKeys() (*seal.Keyring, error) {
+	keys, err := seal.Load(strings.TrimSuffix(c.KeyPath(), ".key") + ".host.key")
 	if err == nil && len(keys.Names()) == 0 {
 		_, err = keys.Make()
 	}
 	return keys, err
 }
 
-// runAgent runs this host until ctx ends.
-func runAgent(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink.Link) error {
+// serveHost runs this host until ctx ends.
+func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	if cfg.Underlay == "" {
@@ -209,9 +190,9 @@ func runAgent(ctx context.Context, cfg *config, log *slog.Logger, up *serverlink
 	defer bg.stop()
 	orderRunningUnits(ctx, log)
 	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
-	_, _ = daemon.SdNotify(false, daemon.SdNotifyReady) // without systemd there is nobody to tell
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	<-ctx.Done()
-	_, _ = daemon.SdNotify(false, daemon.SdNotifyStopping)
+	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
 		return cause
 	}

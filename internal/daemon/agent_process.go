@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"cmp"
@@ -12,8 +12,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -55,33 +53,33 @@ type serverConn struct {
 	removed func(error) string
 	fetch   func(ctx context.Context, digest string) (io.ReadCloser, error)
 	metrics prometheus.Registerer
-	// beside makes hosts of this process members, for when another server than its own leads;
+	// signer makes hosts of this process members, for when another server than its own leads;
 	// nil without others.
-	beside *beside
+	signer *hostSigner
 	keys   *seal.Keyring // of what is secret in the agent's files
 	// member is the host's certificate, if it has one from the start.
 	member *pki.Member
 }
 
-// elsewhere returns how a host of `mica up` dials: its own server by the socket, and the
+// clusterDialer returns how a host of `mica up` dials: its own server by the socket, and the
 // one that leads by its port.
-func (l *serverConn) elsewhere(ctx context.Context, bg *group, cfg *config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
-	member, err := l.beside.member(filepath.Join(c.DataDir, "agent"), c.HostID)
+func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *Config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
+	member, err := l.signer.member(filepath.Join(c.DataDir, "agent"), c.HostID)
 	if err != nil {
 		return nil, err
 	}
-	cfg.peers(c, member, l.beside.cluster.Admit)
-	bg.wg.Go(func() { l.beside.keep(ctx, member) })
+	cfg.peers(c, member, l.signer.cluster.Admit)
+	bg.wg.Go(func() { l.signer.keep(ctx, member) })
 	return func(server string) (*grpc.ClientConn, error) {
 		if server == "" {
 			return l.dial(server)
 		}
-		return serverlink.DialAs(member, server, l.beside.cluster.Accept)
+		return serverlink.DialAs(member, server, l.signer.cluster.Accept)
 	}, nil
 }
 
 // startAgents runs the hosts of `mica up`, next to their server.
-func startAgents(ctx context.Context, cfg *config, log *slog.Logger, s *serverProcess) (*agentProcess, error) {
+func startAgents(ctx context.Context, cfg *Config, log *slog.Logger, s *serverProcess) (*agentProcess, error) {
 	if cfg.Underlay == "" && cfg.ClusterListen != "" {
 		address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
 		if err != nil {
@@ -91,7 +89,7 @@ func startAgents(ctx context.Context, cfg *config, log *slog.Logger, s *serverPr
 			cfg.Underlay = at.Addr().String()
 		}
 	}
-	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, beside: s.beside(), fetch: s.fetcher(), dial: func(string) (*grpc.ClientConn, error) {
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), dial: func(string) (*grpc.ClientConn, error) {
 		return grpc.NewClient("unix:"+cfg.agentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20), grpc.MaxCallSendMsgSize(64<<20)))
 	}})
@@ -101,7 +99,7 @@ func startAgents(ctx context.Context, cfg *config, log *slog.Logger, s *serverPr
 	return h, err
 }
 
-func startHosts(ctx context.Context, cfg *config, log *slog.Logger, l serverConn) (*agentProcess, error) {
+func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) (*agentProcess, error) {
 	h := &agentProcess{close: func() {}}
 	var err error
 	if h.images, err = openImages(cfg); err != nil {
@@ -113,8 +111,8 @@ func startHosts(ctx context.Context, cfg *config, log *slog.Logger, l serverConn
 	}
 	ctx, h.bg = newGroup(ctx)
 	for _, c := range configs {
-		if l.beside != nil {
-			if c.Dial, err = l.elsewhere(ctx, h.bg, cfg, &c); err != nil {
+		if l.signer != nil {
+			if c.Dial, err = l.clusterDialer(ctx, h.bg, cfg, &c); err != nil {
 				h.bg.stop()
 				return nil, errors.Join(err, h.images.Close())
 			}
@@ -145,7 +143,7 @@ func (h *agentProcess) stop() {
 }
 
 // configs describes this host, or the simulated ones.
-func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logger, l serverConn) ([]agent.Config, error) {
+func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) ([]agent.Config, error) {
 	name, err := cfg.hostName()
 	if err != nil {
 		return nil, err
@@ -155,7 +153,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 		return nil, err
 	}
 	base := agent.Config{
-		Name: name, Arch: arch(), Version: version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
+		Name: name, Arch: Arch(), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
 		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
 		Settings: hostnet.Settings{
 			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
@@ -203,7 +201,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *config, log *slog.Logge
 }
 
 // openImages opens the store of images and volumes, which may be shared with other hosts.
-func openImages(cfg *config) (*imagestore.Store, error) {
+func openImages(cfg *Config) (*imagestore.Store, error) {
 	if cfg.StorageName == "" {
 		return imagestore.Open(cfg.StorageDir)
 	}
@@ -215,7 +213,7 @@ func openImages(cfg *config) (*imagestore.Store, error) {
 }
 
 // guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
-func guestHost(ctx context.Context, cfg *config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
+func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
 	host := hypervisor.Host{Nested: cfg.Nested}
 	if cfg.Emulator != "" {
 		path, err := exec.LookPath(cfg.Emulator)
@@ -244,13 +242,8 @@ func guestHost(ctx context.Context, cfg *config, log *slog.Logger) (hypervisor.A
 	return hypervisor.Accel(result.Accel), host, doctor.RecordNested(cfg.DataDir, cfg.Nested)
 }
 
-// newDriver returns a driver for commands that start no guests.
-func newDriver(cfg *config, log *slog.Logger) *libvirt.Driver {
-	return openDriver(cfg, log, hypervisor.Host{})
-}
-
 // openDriver connects to libvirt when it is first needed.
-func openDriver(cfg *config, log *slog.Logger, host hypervisor.Host) *libvirt.Driver {
+func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host) *libvirt.Driver {
 	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host}
 	if cfg.LibvirtURI != "" {
 		opt.Sockets = []string{cfg.LibvirtURI}
@@ -259,8 +252,8 @@ func openDriver(cfg *config, log *slog.Logger, host hypervisor.Host) *libvirt.Dr
 }
 
 // simulated describes hosts that exist in this process alone, spread over all zones.
-func simulated(base agent.Config, cfg *config) ([]agent.Config, error) {
-	memory, err := size(cfg.SimMemory)
+func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
+	memory, err := ParseSize(cfg.SimMemory)
 	if err != nil {
 		return nil, fmt.Errorf("sim-memory: %w", err)
 	}
@@ -310,60 +303,9 @@ func hostID(dir string) (string, error) {
 }
 
 // hostName returns what people call this host.
-func (c *config) hostName() (string, error) {
+func (c *Config) hostName() (string, error) {
 	if c.HostName != "" {
 		return c.HostName, nil
 	}
 	return os.Hostname()
-}
-
-func arch() string {
-	if runtime.GOARCH == "arm64" {
-		return "arm64"
-	}
-	return "x86_64"
-}
-
-// hostCPU names this machine's processor by what tells its abilities: vendor, family, model
-// and stepping. It is empty if the kernel does not say.
-func hostCPU() string {
-	b, err := os.ReadFile("/proc/cpuinfo")
-	if err != nil {
-		return ""
-	}
-	return cpuName(string(b))
-}
-
-func cpuName(cpuinfo string) string {
-	said := map[string]string{}
-	for line := range strings.Lines(cpuinfo) {
-		key, value, _ := strings.Cut(line, ":")
-		if key = strings.TrimSpace(key); key == "" {
-			break // the others are alike
-		}
-		said[key] = strings.TrimSpace(value)
-	}
-	if said["vendor_id"] == "" {
-		return ""
-	}
-	return fmt.Sprintf("%s %s-%s-%s", said["vendor_id"], said["cpu family"], said["model"], said["stepping"])
-}
-
-// hostMemory returns what guests may have: all but a share for the host itself.
-func hostMemory() (int64, error) {
-	b, err := os.ReadFile("/proc/meminfo")
-	if err != nil {
-		return 0, err
-	}
-	for line := range strings.Lines(string(b)) {
-		if f := strings.Fields(line); len(f) > 1 && f[0] == "MemTotal:" {
-			kib, err := strconv.ParseInt(f[1], 10, 64)
-			if err != nil {
-				return 0, err
-			}
-			mib := kib >> 10
-			return max(mib-max(mib/10, 512), 0), nil
-		}
-	}
-	return 0, errors.New("/proc/meminfo does not say MemTotal")
 }

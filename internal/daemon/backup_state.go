@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"bytes"
@@ -25,7 +25,7 @@ func (s *serverProcess) newBackups() *backup.Service {
 		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
 		ReadState: func(saved []byte) (store.View, error) {
-			_, replica, err := readState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
+			_, replica, err := ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
 			if err != nil {
 				return store.View{}, err
 			}
@@ -42,7 +42,7 @@ func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	info := cluster.BackupInfo{Server: s.id, Authority: s.ca.Digest(), Program: version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC()}
+	info := cluster.BackupInfo{Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC()}
 	if info.Settings, err = s.cfg.settings(pki.RoleServer); err != nil {
 		return err
 	}
@@ -55,8 +55,8 @@ func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 	return cluster.WriteBackup(w, info, s.node)
 }
 
-// readState reads what writeState wrote. Keys returns the keyring that opens the state's secrets.
-func readState(saved []byte, keys func(cluster.BackupInfo) (*seal.Keyring, error)) (info cluster.BackupInfo, r *store.Replica, err error) {
+// ReadState reads what writeState wrote. Keys returns the keyring that opens the state's secrets.
+func ReadState(saved []byte, keys func(cluster.BackupInfo) (*seal.Keyring, error)) (info cluster.BackupInfo, r *store.Replica, err error) {
 	r = store.NewReplica()
 	err = cluster.OpenBackup("the state", bytes.NewReader(saved), int64(len(saved)), func(i cluster.BackupInfo, state io.Reader) error {
 		ring, err := keys(i)

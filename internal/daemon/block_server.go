@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -9,26 +9,17 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/spf13/cobra"
-
 	"github.com/micacloud/mica/hostagent/blockserver"
 	"github.com/micacloud/mica/hostagent/systemd"
 )
 
-func blocksCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "blocks", Short: "Serve snapshots to guests whose volumes are not on this host yet", Args: cobra.NoArgs, Hidden: true,
-		Long: "Serve snapshots to guests whose volumes are not on this host yet. The agent starts it when one is needed. It is a\n" +
-			"process apart, as guests that read from it wait while it is away, and ends when nobody needs it.",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			run, _ := cmd.Flags().GetString("run-dir")
-			log, err := newLogger(&config{LogLevel: "info", LogFormat: "text"})
-			if err != nil {
-				return err
-			}
-			return (&blockserver.Server{Folder: blocksFolder(run), Log: log}).Run(cmd.Context())
-		},
+// RunBlockServer runs `mica blocks` until ctx ends or no volume needs it any more.
+func RunBlockServer(ctx context.Context, runDir string) error {
+	log, err := newLogger(&Config{LogLevel: "info", LogFormat: "text"})
+	if err != nil {
+		return err
 	}
+	return (&blockserver.Server{Folder: blocksFolder(runDir), Log: log}).Run(ctx)
 }
 
 // blocksFolder is where agent and block server meet.

@@ -1,11 +1,8 @@
-package main
+package daemon
 
 import (
-	"cmp"
 	"fmt"
 	"net/netip"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -14,9 +11,9 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 )
 
-// config holds the settings that an operator can choose. A field's tag names its flag, which is declared in
-// config_flags.go. loadConfig fills the tagged fields, and check validates them and derives the other fields.
-type config struct {
+// Config holds the settings that an operator can choose. A field's tag names its flag, which is declared in
+// config_flags.go. Load fills the tagged fields, and check validates them and derives the other fields.
+type Config struct {
 	DataDir    string `flag:"data-dir"`
 	RunDir     string `flag:"run-dir"`
 	KeyFile    string `flag:"key-file"`
@@ -134,18 +131,15 @@ type regionConfig struct {
 
 // now is this server's wall clock, for what it writes, decides and verifies. Leases and
 // elections go by clocks that nobody sets; certificates by the machine's own.
-func (c *config) now() time.Time { return time.Now().Add(c.ClockOffset) }
-
-// keyFile is where the keys are that seal secrets.
-func (c *config) keyFile() string { return cmp.Or(c.KeyFile, filepath.Clean(c.DataDir)+".key") }
+func (c *Config) now() time.Time { return time.Now().Add(c.ClockOffset) }
 
 // policy is how hosts are chosen.
-func (c *config) policy() scheduler.Policy {
+func (c *Config) policy() scheduler.Policy {
 	return scheduler.Policy{Strategy: scheduler.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5), SpotReserve: c.SpotReserve}
 }
 
 // zone returns the full name of a zone, of which the first region's may be given as letters.
-func (c *config) zone(name string) (string, error) {
+func (c *Config) zone(name string) (string, error) {
 	if len(name) == 1 {
 		name = c.regions[0].Name + name
 	}
@@ -155,7 +149,9 @@ func (c *config) zone(name string) (string, error) {
 	return name, nil
 }
 
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
+func (c *Config) regionNames() (out []string) {
+	for _, r := range c.regions {
+		out = append(out, r.Name)
+	}
+	return out
 }

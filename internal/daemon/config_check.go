@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"cmp"
@@ -22,9 +22,9 @@ var (
 	prefixName  = regexp.MustCompile(`^[a-z][a-z0-9]{0,7}$`)
 )
 
-// check validates the settings and derives the untagged fields of config. An error names the
+// Check validates the settings and derives the untagged fields of Config. An error names the
 // file and line, or the variable, that has the wrong value.
-func (c *config) check() error {
+func (c *Config) Check() error {
 	steps := []func() error{c.checkRegions, c.checkProcess, c.checkHost, c.checkAPI, c.checkLists, c.checkPaths}
 	if !c.hostOnly {
 		steps = append(steps, c.checkServer)
@@ -38,7 +38,7 @@ func (c *config) check() error {
 }
 
 // blame prefixes an error with the origin of a setting. It returns nil for a nil error.
-func (c *config) blame(setting string, err error) error {
+func (c *Config) blame(setting string, err error) error {
 	if origin := c.origins[setting]; err != nil && origin != "" {
 		return fmt.Errorf("%s: %w", origin, err)
 	}
@@ -46,7 +46,7 @@ func (c *config) blame(setting string, err error) error {
 }
 
 // require returns an error that says what a setting must be, unless ok is true.
-func (c *config) require(ok bool, setting string, value any, wanted string) error {
+func (c *Config) require(ok bool, setting string, value any, wanted string) error {
 	if ok {
 		return nil
 	}
@@ -54,14 +54,14 @@ func (c *config) require(ok bool, setting string, value any, wanted string) erro
 }
 
 // named is blame for an error that does not name the setting.
-func (c *config) named(setting string, err error) error {
+func (c *Config) named(setting string, err error) error {
 	if err == nil {
 		return nil
 	}
 	return c.blame(setting, fmt.Errorf("%s: %w", setting, err))
 }
 
-func (c *config) checkRegions() (err error) {
+func (c *Config) checkRegions() (err error) {
 	for _, r := range c.Region {
 		name, zones, hasZones := strings.Cut(r, "=")
 		if err := c.require(regionName.MatchString(name), "region", name, "a name such as eu-central-1"); err != nil {
@@ -91,7 +91,7 @@ func (c *config) checkRegions() (err error) {
 }
 
 // checkProcess checks what servers and hosts both have.
-func (c *config) checkProcess() (err error) {
+func (c *Config) checkProcess() (err error) {
 	c.pool, err = netip.ParsePrefix(c.PublicPool)
 	isPool := err == nil && c.pool.Addr().Is4() && c.pool == c.pool.Masked()
 	isLevel := new(slog.Level).UnmarshalText([]byte(c.LogLevel)) == nil
@@ -109,15 +109,15 @@ func (c *config) checkProcess() (err error) {
 	)
 }
 
-func (c *config) checkAddress(setting, address string) error {
+func (c *Config) checkAddress(setting, address string) error {
 	_, _, err := net.SplitHostPort(address)
 	return c.require(address == "" || err == nil, setting, address, "HOST:PORT or :PORT, or empty for none")
 }
 
-func (c *config) checkHost() error {
+func (c *Config) checkHost() error {
 	// A server has no flags for these two, but it may share its file with a host.
 	c.Hypervisor, c.Accel = cmp.Or(c.Hypervisor, "sim"), cmp.Or(c.Accel, "auto")
-	_, sizeErr := size(c.SimMemory)
+	_, sizeErr := ParseSize(c.SimMemory)
 	return cmp.Or(
 		c.require(c.Hypervisor == "libvirt" || c.Hypervisor == "sim", "hypervisor", c.Hypervisor, "libvirt or sim"),
 		c.require(slices.Contains([]string{"auto", "kvm", "tcg"}, c.Accel), "accel", c.Accel, "auto, kvm or tcg"),
@@ -128,7 +128,7 @@ func (c *config) checkHost() error {
 }
 
 // checkServer checks settings for which a host has no flags, and therefore no valid defaults.
-func (c *config) checkServer() error {
+func (c *Config) checkServer() error {
 	return cmp.Or(
 		c.require(accountName.MatchString(c.AccountID), "account-id", c.AccountID, "12 digits"),
 		c.require(c.Placement == "spread" || c.Placement == "pack", "placement", c.Placement, "spread or pack"),
@@ -141,7 +141,7 @@ func (c *config) checkServer() error {
 }
 
 // checkAPI checks a server's optional settings.
-func (c *config) checkAPI() (err error) {
+func (c *Config) checkAPI() (err error) {
 	if (c.RootKey == "") != (c.RootPass == "") {
 		err := errors.New("root-access-key and root-secret-key go together")
 		if c.RootKey == "" {
@@ -160,7 +160,7 @@ func (c *config) checkAPI() (err error) {
 	return c.require(c.SpotReserve >= 0 && c.SpotReserve <= 50, "spot-reserve", c.SpotReserve, "from 0 to 50")
 }
 
-func (c *config) checkLists() (err error) {
+func (c *Config) checkLists() (err error) {
 	if c.reach, err = parseNetworks(c.GuestReach); err != nil {
 		return c.named("guest-reach", err)
 	}
@@ -187,11 +187,11 @@ func (c *config) checkLists() (err error) {
 }
 
 // checkPaths also makes the paths absolute and fills in those that default to the data directory.
-func (c *config) checkPaths() (err error) {
+func (c *Config) checkPaths() (err error) {
 	if c.DataDir, err = filepath.Abs(c.DataDir); err != nil {
 		return err
 	}
-	c.KeyFile, c.StorageDir = c.keyFile(), cmp.Or(c.StorageDir, c.DataDir)
+	c.KeyFile, c.StorageDir = c.KeyPath(), cmp.Or(c.StorageDir, c.DataDir)
 	for _, path := range []*string{&c.KeyFile, &c.StorageDir, &c.RunDir} {
 		if *path, err = filepath.Abs(*path); err != nil {
 			return err

@@ -1,29 +1,57 @@
-package main
+package daemon
 
 import (
 	"time"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/internal/join"
 )
 
-// globalFlags declares the settings that every command has.
-func globalFlags(f *pflag.FlagSet) {
+// GlobalFlags declares --config and the settings that every command has.
+func GlobalFlags(f *pflag.FlagSet) {
+	f.String("config", "", "configuration file (YAML); MICA_* in the environment and flags win over it")
+	commonFlags(f)
+}
+
+// commonFlags declares the settings that every command has.
+func commonFlags(f *pflag.FlagSet) {
 	f.String("data-dir", "/var/lib/mica", "where state, images and volumes are kept")
 	f.String("run-dir", "/run/mica", "where sockets are")
 	f.String("name-prefix", "mica", "what the names of this Mica's namespaces, links, chains and domains begin with")
 }
 
-// upFlags declares the flags of `mica up`; their defaults are the configuration's.
-func upFlags(c *cobra.Command) {
-	apiFlags(c)
-	hostFlags(c)
-	clusterFlags(c, "")
+// UpFlags declares the flags of `mica up`; their defaults are the configuration's.
+func UpFlags(f *pflag.FlagSet) {
+	apiFlags(f)
+	hostFlags(f)
+	clusterFlags(f, "")
 }
 
+// ServerFlags declares the flags of `mica server`.
+func ServerFlags(f *pflag.FlagSet) {
+	apiFlags(f)
+	ClusterFlags(f)
+	joinFlags(f)
+	f.Bool("bootstrap", false, "begin a new cluster with this server, unless it has a state already")
+}
+
+// AgentFlags declares the flags of `mica agent`.
+func AgentFlags(f *pflag.FlagSet) {
+	hostFlags(f)
+	joinFlags(f)
+	f.String("zone", "", "zone of this host, a letter or a full name (default: the first)")
+	f.String("listen-metrics", "", "address where anybody may read /metrics, such as 127.0.0.1:9180; empty for none")
+	f.Lookup("host-zone").Hidden = true
+	f.StringSlice("region", []string{"us-east-1"}, "regions that are served")
+	_ = f.MarkHidden("region") // the servers say which
+}
+
+// ClusterFlags declares how a server takes part in a cluster, for commands that work on a server's data directory.
+func ClusterFlags(f *pflag.FlagSet) { clusterFlags(f, ":"+join.DefaultPort) }
+
 // apiFlags are a server's.
-func apiFlags(c *cobra.Command) {
-	f := c.Flags()
+func apiFlags(f *pflag.FlagSet) {
 	f.StringSlice("region", []string{"us-east-1"}, "regions served; `name` or name=a+b with its own zones")
 	f.StringSlice("zones", []string{"a"}, "zones of regions that do not name theirs: letters or full names")
 	f.String("account-id", "000000000001", "the operator's account: 12 digits")
@@ -63,10 +91,10 @@ func apiFlags(c *cobra.Command) {
 	acceptMap(f, "quota", "")
 	acceptMap(f, "event-command", "")
 	acceptMap(f, "image-bucket", "")
-	logFlags(c)
-	metricFlags(c)
-	poolFlag(c)
-	nestedFlag(c)
+	logFlags(f)
+	metricFlags(f)
+	poolFlag(f)
+	nestedFlag(f)
 }
 
 const (
@@ -80,16 +108,16 @@ const (
 )
 
 // poolFlag and logFlags are servers' and hosts'.
-func poolFlag(c *cobra.Command) {
-	if c.Flags().Lookup("public-pool") == nil {
-		c.Flags().String("public-pool", defaultPool, "public addresses, routed by this host; an installation keeps the one that it began with")
-		c.Flags().Bool("public-pool-on-lan", false, "the pool is a range of the hosts' own network: they answer ARP for it there")
+func poolFlag(f *pflag.FlagSet) {
+	if f.Lookup("public-pool") == nil {
+		f.String("public-pool", defaultPool, "public addresses, routed by this host; an installation keeps the one that it began with")
+		f.Bool("public-pool-on-lan", false, "the pool is a range of the hosts' own network: they answer ARP for it there")
 	}
 }
 
 // nestedFlag is a host's setting. Servers have it too, because they pass it to the hosts that join.
-func nestedFlag(c *cobra.Command) {
-	if f := c.Flags(); f.Lookup(nestedSetting) == nil {
+func nestedFlag(f *pflag.FlagSet) {
+	if f.Lookup(nestedSetting) == nil {
 		f.Bool(nestedSetting, false, "let guests run virtual machines unless their CpuOptions disable it; "+
 			"installations that are older than this setting default to true")
 	}
@@ -97,26 +125,25 @@ func nestedFlag(c *cobra.Command) {
 
 const nestedSetting = "nested-virtualization"
 
-func metricFlags(c *cobra.Command) {
-	if f := c.Flags(); f.Lookup("guest-metrics") == nil {
+func metricFlags(f *pflag.FlagSet) {
+	if f.Lookup("guest-metrics") == nil {
 		f.Bool("guest-metrics", true, "measure what guests use, for CloudWatch; servers and hosts both need it")
 	}
 }
 
-func logFlags(c *cobra.Command) {
-	if f := c.Flags(); f.Lookup("log-level") == nil {
+func logFlags(f *pflag.FlagSet) {
+	if f.Lookup("log-level") == nil {
 		f.String("log-level", "info", "debug, info, warn or error")
 		f.String("log-format", "text", "text or json")
 	}
 }
 
 // hostFlags are a host's.
-func hostFlags(c *cobra.Command) {
-	f := c.Flags()
-	logFlags(c)
-	metricFlags(c)
-	poolFlag(c)
-	nestedFlag(c)
+func hostFlags(f *pflag.FlagSet) {
+	logFlags(f)
+	metricFlags(f)
+	poolFlag(f)
+	nestedFlag(f)
 	f.String("host-name", "", "what this host is called; no two hosts have one name (default: the machine's)")
 	f.String("host-zone", "", "zone of this host (default: the first)")
 	f.String("hypervisor", "libvirt", "libvirt, or sim to simulate hosts and guests")
@@ -144,8 +171,7 @@ func hostFlags(c *cobra.Command) {
 }
 
 // clusterFlags are those of a server that has, or may get, others beside it.
-func clusterFlags(c *cobra.Command, listen string) {
-	f := c.Flags()
+func clusterFlags(f *pflag.FlagSet, listen string) {
 	f.String("cluster-listen", listen, "address for other servers and hosts; empty for none")
 	f.String("cluster-advertise", "", "where the others reach that address (default: the address itself, or this machine's first one)")
 	f.Duration("certificate-life", 30*24*time.Hour, "how long members' certificates are good; they renew themselves")
@@ -155,8 +181,7 @@ func clusterFlags(c *cobra.Command, listen string) {
 }
 
 // joinFlags are those of what joins a cluster.
-func joinFlags(c *cobra.Command) {
-	f := c.Flags()
+func joinFlags(f *pflag.FlagSet) {
 	f.StringSlice("join", nil, "servers to join, such as https://10.0.0.1:7443; wanted once")
 	f.String("token", "", "`token` to join with, or @FILE; mica token create makes one")
 }

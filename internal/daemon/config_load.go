@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"encoding/json"
@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/internal/atomicfile"
@@ -31,18 +30,20 @@ type setting struct {
 // so each command accepts the settings of the others.
 func settingFlags() *pflag.FlagSet {
 	all := pflag.NewFlagSet("settings", pflag.ContinueOnError)
-	globalFlags(all)
-	for _, c := range []*cobra.Command{upCommand(), serverCommand(), agentCommand()} {
-		all.AddFlagSet(c.Flags())
+	commonFlags(all)
+	for _, declare := range []func(*pflag.FlagSet){UpFlags, ServerFlags, AgentFlags} {
+		command := pflag.NewFlagSet("", pflag.ContinueOnError)
+		declare(command)
+		all.AddFlagSet(command)
 	}
 	return all
 }
 
-// loadConfig reads the settings of a command. In rising precedence they come from the defaults,
+// Load reads the settings of a command, given its parsed flags. In rising precedence they come from the defaults,
 // the data directory, the file that --config names, the environment and the flags.
-func loadConfig(cmd *cobra.Command) (*config, error) {
-	defaults, flags := flagLayers(cmd)
-	file, err := fileLayer(cmd)
+func Load(command *pflag.FlagSet) (*Config, error) {
+	defaults, flags := flagLayers(command)
+	file, err := fileLayer(command)
 	if err != nil {
 		return nil, err
 	}
@@ -58,8 +59,8 @@ func loadConfig(cmd *cobra.Command) (*config, error) {
 }
 
 // mergeLayers fills a config. A later layer wins over an earlier one.
-func mergeLayers(layers ...layer) *config {
-	c := &config{origins: map[string]string{}}
+func mergeLayers(layers ...layer) *Config {
+	c := &Config{origins: map[string]string{}}
 	fields := reflect.ValueOf(c).Elem()
 	for _, l := range layers {
 		for i := range fields.NumField() {
@@ -98,10 +99,10 @@ func assignField(field reflect.Value, value pflag.Value) {
 
 // flagLayers splits a command's settings into those that were left at their defaults and those that were given.
 // A flag that only shares its name with a setting, such as the single --region of a tool, is in neither.
-func flagLayers(cmd *cobra.Command) (defaults, given layer) {
+func flagLayers(command *pflag.FlagSet) (defaults, given layer) {
 	defaults, given = layer{}, layer{}
 	all := settingFlags()
-	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+	command.VisitAll(func(f *pflag.Flag) {
 		if known := all.Lookup(f.Name); known == nil || known.Value.Type() != f.Value.Type() {
 			return
 		}
@@ -166,13 +167,13 @@ func setText(f *pflag.Flag, text string) error {
 }
 
 // fileLayer reads the file that --config names.
-func fileLayer(cmd *cobra.Command) (layer, error) {
-	path, _ := cmd.Flags().GetString("config")
+func fileLayer(command *pflag.FlagSet) (layer, error) {
+	path, _ := command.GetString("config")
 	if path == "" {
 		return nil, nil
 	}
 	return readLayer(path, func(name string) error {
-		if cmd.Flags().Lookup(name) != nil {
+		if command.Lookup(name) != nil {
 			return nil // a flag such as --json is no setting, but earlier releases allowed it in the file
 		}
 		if like := similarSetting(name); like != "" {
@@ -197,7 +198,7 @@ func similarSetting(name string) string {
 
 // storedLayer reads the settings in the data directory. They were written when the installation began, when this
 // machine joined a cluster, or by a restore. Unknown names are ignored, because a later release may have written them.
-func (c *config) storedLayer() (layer, error) {
+func (c *Config) storedLayer() (layer, error) {
 	stored, err := readLayer(c.settingsFile(), func(string) error { return nil })
 	formerDefaults := map[string]string{nestedSetting: "true"}
 	switch {
@@ -243,7 +244,7 @@ func dropMisreadDurations(stored layer) {
 
 // keepDefaults stores the defaults that a new installation takes from this release, so that a later
 // release with other defaults does not change the installation.
-func (c *config) keepDefaults() error {
+func (c *Config) keepDefaults() error {
 	if exists(c.raftDir()) || exists(c.settingsFile()) {
 		return nil
 	}

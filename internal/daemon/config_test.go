@@ -1,8 +1,9 @@
-package main
+package daemon
 
 import (
 	"encoding/binary"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -12,7 +13,6 @@ import (
 	"unicode/utf16"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/internal/pki"
@@ -26,17 +26,26 @@ func writeSettings(t *testing.T, path, text string) string {
 	return path
 }
 
+// commandFlags returns the flags of up, server or agent. Doctor stands for a tool that has its own flags besides the settings.
+func commandFlags(command string) *pflag.FlagSet {
+	f := pflag.NewFlagSet(command, pflag.ContinueOnError)
+	f.SetOutput(io.Discard)
+	GlobalFlags(f)
+	map[string]func(*pflag.FlagSet){"up": UpFlags, "server": ServerFlags, "agent": AgentFlags, "doctor": UpFlags}[command](f)
+	if command == "doctor" {
+		f.Bool("json", false, "")
+	}
+	return f
+}
+
 // parseCommand parses the arguments of a command, with an empty data directory unless they name another.
-func parseCommand(t *testing.T, args ...string) (*cobra.Command, error) {
+func parseCommand(t *testing.T, args ...string) (*pflag.FlagSet, error) {
 	t.Helper()
-	// Building the whole command tree for each of the many cases would take seconds.
-	c := map[string]func() *cobra.Command{"up": upCommand, "server": serverCommand, "agent": agentCommand, "doctor": doctorCommand}[args[0]]()
-	globalFlags(c.Flags())
-	c.Flags().String("config", "", "")
-	if err := c.Flags().Lookup("data-dir").Value.Set("/nonexistent/mica"); err != nil {
+	f := commandFlags(args[0])
+	if err := f.Lookup("data-dir").Value.Set("/nonexistent/mica"); err != nil {
 		t.Fatal(err)
 	}
-	return c, c.ParseFlags(args[1:])
+	return f, f.Parse(args[1:])
 }
 
 // settingsOf returns the settings of a command by their names, before they are checked.
@@ -46,7 +55,7 @@ func settingsOf(t *testing.T, args ...string) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := loadConfig(c)
+	cfg, err := Load(c)
 	if err != nil {
 		return nil, err
 	}
@@ -78,9 +87,9 @@ func TestEverySourceIsParsedLikeTheFlag(t *testing.T) {
 		if f.Name == "zone" {
 			field = "host-zone"
 		}
-		for _, c := range []*cobra.Command{agentCommand(), serverCommand(), upCommand()} {
-			if c.Flags().Lookup(f.Name) != nil {
-				command = c.Name()
+		for _, c := range []string{"agent", "server", "up"} {
+			if commandFlags(c).Lookup(f.Name) != nil {
+				command = c
 			}
 		}
 		if samples[f.Value.Type()] == nil || f.Value.Type() != "string" && flagFormats[f.Value.Type()] == "" {
@@ -106,7 +115,7 @@ func TestEverySourceIsParsedLikeTheFlag(t *testing.T) {
 
 func TestEveryFieldHasAFlag(t *testing.T) {
 	all := settingFlags()
-	for field := range reflect.TypeFor[config]().Fields() {
+	for field := range reflect.TypeFor[Config]().Fields() {
 		if field.IsExported() && all.Lookup(field.Tag.Get("flag")) == nil {
 			t.Errorf("config.%s has no flag", field.Name)
 		}
@@ -213,12 +222,12 @@ func TestOneFileForAllCommands(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cfg, err := loadConfig(c)
+		cfg, err := Load(c)
 		if err != nil {
 			t.Fatalf("%s: %v", command, err)
 		}
 		cfg.hostOnly = command == "agent"
-		if err := cfg.check(); err != nil || cfg.HostZone != "us-east-1b" {
+		if err := cfg.Check(); err != nil || cfg.HostZone != "us-east-1b" {
 			t.Errorf("%s: zone %s, %v", command, cfg.HostZone, err)
 		}
 	}
@@ -254,7 +263,7 @@ func TestStoredSettings(t *testing.T) {
 
 func TestSecretFileAsEditorsSaveIt(t *testing.T) {
 	for _, text := range []string{"\ufeffs3cret\r\n", utf16Text("s3cret\r\n", binary.LittleEndian)} {
-		if got, err := secretText("token", "@"+writeSettings(t, filepath.Join(t.TempDir(), "secret"), text)); got != "s3cret" || err != nil {
+		if got, err := SecretText("token", "@"+writeSettings(t, filepath.Join(t.TempDir(), "secret"), text)); got != "s3cret" || err != nil {
 			t.Errorf("%q: got %q, %v", text, got, err)
 		}
 	}

@@ -1,9 +1,11 @@
-package main
+package daemon
 
 import (
 	"fmt"
 	"maps"
 	"net/netip"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -76,8 +78,8 @@ func parseQuotas(all []string) (map[string]int, error) {
 	return out, nil
 }
 
-// secretText returns what a flag with a secret says: the secret, or @FILE with the secret in it.
-func secretText(flag, value string) (string, error) {
+// SecretText returns what a flag with a secret says: the secret, or @FILE with the secret in it.
+func SecretText(flag, value string) (string, error) {
 	path, isFile := strings.CutPrefix(value, "@")
 	if !isFile {
 		return value, nil
@@ -93,8 +95,8 @@ func secretText(flag, value string) (string, error) {
 	return text, nil
 }
 
-// size reads a number of bytes such as 256G and returns MiB.
-func size(s string) (int64, error) {
+// ParseSize reads a number of bytes such as 256G and returns MiB.
+func ParseSize(s string) (int64, error) {
 	units := map[byte]int64{'M': 1, 'G': 1 << 10, 'T': 1 << 20}
 	if s != "" && units[s[len(s)-1]] > 0 {
 		n, err := strconv.ParseInt(s[:len(s)-1], 10, 64)
@@ -103,4 +105,18 @@ func size(s string) (int64, error) {
 		}
 	}
 	return 0, fmt.Errorf("%q: a size such as 512M or 256G is wanted", s)
+}
+
+// parseCommands returns the programs that events may be sent to, by their names.
+func parseCommands(all []string) (map[string]string, error) {
+	out := map[string]string{}
+	for _, s := range all {
+		name, program, _ := strings.Cut(s, "=")
+		info, err := os.Stat(program)
+		if name == "" || !filepath.IsAbs(program) || err != nil || info.Mode()&0o111 == 0 || info.IsDir() {
+			return nil, fmt.Errorf("event-command %q: NAME=PROGRAM is wanted, with the absolute path of a program that can be run", s)
+		}
+		out[name] = program
+	}
+	return out, nil
 }

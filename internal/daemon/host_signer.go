@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -11,26 +11,25 @@ import (
 	"github.com/micacloud/mica/internal/pki"
 )
 
-// beside makes the hosts of this process members of the cluster that its server is in. The server
-// answers for them: they need no token.
-type beside struct {
+// hostSigner issues the certificates of the hosts that run in a server's process, so that they join its cluster without a token.
+type hostSigner struct {
 	ca      *pki.Authority
 	cluster *cluster.Cluster
 	life    time.Duration
 	log     *slog.Logger
 }
 
-// beside returns nil for a server without others.
-func (s *serverProcess) beside() *beside {
+// hostSigner returns nil for a server that is not in a cluster.
+func (s *serverProcess) hostSigner() *hostSigner {
 	if s.cluster == nil {
 		return nil
 	}
-	return &beside{s.ca, s.cluster, s.cfg.CertificateLife, s.log}
+	return &hostSigner{s.ca, s.cluster, s.cfg.CertificateLife, s.log}
 }
 
 // member returns a host's certificate, which it keeps in dir. It needs nobody else for that: guests
 // are waiting for their host.
-func (b *beside) member(dir, host string) (*pki.Member, error) {
+func (b *hostSigner) member(dir, host string) (*pki.Member, error) {
 	m, err := pki.OpenMember(dir)
 	if err == nil && m != nil {
 		err = m.Drop(b.ca.Digest())
@@ -46,7 +45,7 @@ func (b *beside) member(dir, host string) (*pki.Member, error) {
 }
 
 // keep has the cluster list the host, and keeps its certificates fresh, until ctx ends.
-func (b *beside) keep(ctx context.Context, m *pki.Member) {
+func (b *hostSigner) keep(ctx context.Context, m *pki.Member) {
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	wg.Go(func() { b.follow(ctx, m) })
@@ -63,7 +62,7 @@ func (b *beside) keep(ctx context.Context, m *pki.Member) {
 }
 
 // follow has the host trust the authorities that its server does, and the cluster list it.
-func (b *beside) follow(ctx context.Context, m *pki.Member) {
+func (b *hostSigner) follow(ctx context.Context, m *pki.Member) {
 	tick := time.NewTicker(2 * time.Second)
 	defer tick.Stop()
 	for listed := ""; ; {
@@ -86,7 +85,7 @@ func (b *beside) follow(ctx context.Context, m *pki.Member) {
 }
 
 // authority gets the host a certificate by the newest authority, and returns that one's digest.
-func (b *beside) authority(m *pki.Member) (string, error) {
+func (b *hostSigner) authority(m *pki.Member) (string, error) {
 	next := b.cluster.NextAuthority()
 	if next == "" {
 		return b.ca.Digest(), m.Drop(b.ca.Digest())

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -14,7 +14,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
@@ -25,7 +24,7 @@ import (
 // toGuest joins a path of the operator's socket, which finds the leader, and so the guest's host, from any server.
 func (s *serverProcess) toGuest(ctx context.Context, path string) (io.ReadWriteCloser, error) {
 	var d net.Dialer
-	conn, err := d.DialContext(ctx, "unix", s.cfg.adminSocket())
+	conn, err := d.DialContext(ctx, "unix", s.cfg.AdminSocket())
 	if err != nil {
 		return nil, err
 	}
@@ -82,44 +81,4 @@ func hostKey(file string) (ssh.Signer, error) {
 		return nil, fmt.Errorf("%s: %w; remove it for a new one", file, err)
 	}
 	return key, nil
-}
-
-func tunnelCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "tunnel NAME|ID [PORT]", Short: "Connect standard input and output to a port of a guest without a public address", Args: cobra.RangeArgs(1, 2),
-		Long: "Connect standard input and output to a port of a guest, 22 unless another is named, by an instance connect endpoint of its VPC:\n" +
-			"    ssh -o ProxyCommand='mica tunnel %h %p' admin@web",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := newAdminClient(cmd)
-			if err != nil {
-				return err
-			}
-			port := "22"
-			if len(args) > 1 {
-				port = args[1]
-			}
-			guest, err := c.join("/v1/endpoints/" + args[0] + "/tunnel?to=" + port)
-			if err != nil {
-				return err
-			}
-			defer guest.Close()
-			defer context.AfterFunc(cmd.Context(), func() { _ = guest.Close() })() // ssh ends its proxy by a signal
-			go func() {
-				_, _ = io.Copy(guest, cmd.InOrStdin()) // its end is not the guest's: an answer may be on its way
-			}()
-			if _, err = io.Copy(cmd.OutOrStdout(), guest); cmd.Context().Err() != nil {
-				return nil
-			}
-			return err
-		},
-	}
-}
-
-// join joins a path of the operator's socket.
-func (c *adminClient) join(path string) (net.Conn, error) {
-	conn, err := net.Dial("unix", c.socket)
-	if err != nil {
-		return nil, c.unreachable(err)
-	}
-	return guestconn.Join(conn, path)
 }

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-
-	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent"
@@ -22,7 +20,7 @@ import (
 func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 	cfg := s.cfg
 	mark, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
-	next := filepath.Join(cfg.pkiDir(), "next")
+	next := filepath.Join(cfg.PKIDir(), "next")
 	if err == nil { // what was begun without the log is not wanted: it is there again
 		return mark, os.RemoveAll(next)
 	}
@@ -38,7 +36,7 @@ func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 		}
 		others = append(others, address)
 	}
-	member, memberErr := pki.OpenMember(cfg.pkiDir())
+	member, memberErr := pki.OpenMember(cfg.PKIDir())
 	if memberErr != nil || member == nil || len(others) == 0 {
 		return nil, errors.Join(err, memberErr)
 	}
@@ -47,7 +45,7 @@ func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
 
 // hadLog reports whether a server of a data directory without a mark, which an older program
 // wrote, has had a log: these files were made once it had.
-func (c *config) hadLog() bool {
+func (c *Config) hadLog() bool {
 	for _, name := range []string{"root-key", "pki/server.pem"} {
 		if _, err := os.Stat(filepath.Join(c.DataDir, name)); err == nil {
 			return true
@@ -67,7 +65,7 @@ func (s *serverProcess) comeBack(ctx context.Context, old *pki.Member, others []
 		return nil, err
 	}
 	back := cluster.Comeback{
-		Old: old, CA: s.ca, PKIDir: cfg.pkiDir(), Address: address, Name: name, Version: version, Others: others, Life: cfg.CertificateLife, Log: s.log,
+		Old: old, CA: s.ca, PKIDir: cfg.PKIDir(), Address: address, Name: name, Version: Version, Others: others, Life: cfg.CertificateLife, Log: s.log,
 	}
 	member, err := back.Run(ctx)
 	if err != nil {
@@ -80,51 +78,8 @@ func (s *serverProcess) comeBack(ctx context.Context, old *pki.Member, others []
 	)
 }
 
-const beginAnewWarning = `This lets the server of %s begin an empty cloud, because its log is gone for good.
-
-  - Instances, networks, images and accounts that the log knew are forgotten. If there is a backup,
-    bring it back instead: mica cluster restore FILE.
-  - Guests that still run are left alone; mica host list shows them.
-  - Hosts on other machines follow it once told: mica host follow, on each.
-  - If the cluster has other servers, join them instead: start this one with --join.
-
-To go on, say --yes.
-`
-
-func beginAnewCommand() *cobra.Command {
-	var yes bool
-	c := &cobra.Command{
-		Use: "begin-anew", Short: "Let a server whose log is lost for good begin an empty cloud", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := loadConfig(cmd)
-			if err != nil {
-				return err
-			}
-			_, err = cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
-			lost, ok := errors.AsType[*cluster.LostLog](err)
-			switch {
-			case err == nil:
-				return fmt.Errorf("%s has all that its server had: it starts as it is", cfg.DataDir)
-			case !ok || lost.Other:
-				return err
-			case !yes:
-				fmt.Fprintf(cmd.ErrOrStderr(), beginAnewWarning, cfg.DataDir)
-				return errors.New("nothing was done")
-			}
-			if err := errors.Join(cfg.follow(), cluster.WriteRoster(cfg.DataDir, nil), cluster.WriteMark(cfg.DataDir, new(cluster.LogMark))); err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s begins an empty cloud at the next start: mica up, or mica server --bootstrap\n", cfg.DataDir)
-			return nil
-		},
-	}
-	clusterFlags(c, ":"+join.DefaultPort)
-	c.Flags().BoolVar(&yes, "yes", false, "do it: the log is gone for good")
-	return c
-}
-
 // follow has the host of the data directory, or its simulated ones, believe the next server.
-func (c *config) follow() error {
+func (c *Config) follow() error {
 	simulated, err := filepath.Glob(filepath.Join(c.DataDir, "sim", "*"))
 	for _, dir := range append(simulated, c.DataDir) {
 		err = errors.Join(err, agent.Follow(dir))
@@ -132,24 +87,27 @@ func (c *config) follow() error {
 	return err
 }
 
-func followCommand() *cobra.Command {
-	c := &cobra.Command{
-		Use: "follow", Short: "Let this host follow a cluster that knows less than it does", Args: cobra.NoArgs,
-		Long: "Let this host follow the next server that answers, though that knows less than the host received before. A host\n" +
-			"refuses such servers: mostly they lost their log. Its guests run on whatever the server knows.",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := loadConfig(cmd)
-			if err == nil {
-				err = cfg.follow()
-			}
-			if err == nil {
-				err = serverlink.Forget(cfg.agentDir())
-			}
-			if err == nil {
-				fmt.Fprintln(cmd.OutOrStdout(), "the next server is followed, whatever it knows")
-			}
-			return err
-		},
+// RequireLostLog returns an error unless the server of the data directory has lost its log.
+func RequireLostLog(cfg *Config) error {
+	_, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
+	if err == nil {
+		return fmt.Errorf("%s has all that its server had: it starts as it is", cfg.DataDir)
 	}
-	return c
+	if lost, ok := errors.AsType[*cluster.LostLog](err); !ok || lost.Other {
+		return err
+	}
+	return nil
+}
+
+// BeginAnew lets a server that has lost its log start with an empty cloud. Call RequireLostLog first.
+func BeginAnew(cfg *Config) error {
+	return errors.Join(cfg.follow(), cluster.WriteRoster(cfg.DataDir, nil), cluster.WriteMark(cfg.DataDir, new(cluster.LogMark)))
+}
+
+// FollowNextServer lets this host accept the next server that answers, even if that server's state is older than the host's.
+func FollowNextServer(cfg *Config) error {
+	if err := cfg.follow(); err != nil {
+		return err
+	}
+	return serverlink.Forget(cfg.agentDir())
 }

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"errors"
@@ -7,14 +7,13 @@ import (
 	"log/slog"
 	"path/filepath"
 	"strings"
-	"syscall"
 
 	"github.com/micacloud/mica/hostagent/serverlink"
 )
 
 // hostOf returns the servers of the cluster that `mica agent` made this machine a host of;
 // none if it is no such host.
-func (c *config) hostOf() ([]string, error) {
+func (c *Config) hostOf() ([]string, error) {
 	up, err := serverlink.Open(c.agentDir(), slog.Default())
 	if err != nil || up == nil {
 		return nil, err
@@ -22,21 +21,8 @@ func (c *config) hostOf() ([]string, error) {
 	return up.Servers(), nil
 }
 
-// unreachable says why no server answers on this machine's socket, by what its data folder
-// says that the machine is.
-func (c *adminClient) unreachable(err error) error {
-	return fmt.Errorf("cannot reach mica at %s: %w. %s", c.socket, plain(err), c.cfg.wayToServer(err))
-}
-
-// plain returns the system's own error, without what the HTTP client puts before it.
-func plain(err error) error {
-	if errno, ok := errors.AsType[syscall.Errno](err); ok {
-		return errno
-	}
-	return err
-}
-
-func (c *config) wayToServer(err error) string {
+// UnreachableAdvice advises an operator whose command could not connect to the admin socket with the given error.
+func (c *Config) UnreachableAdvice(err error) string {
 	servers, hostErr := c.hostOf()
 	switch {
 	case errors.Is(err, fs.ErrPermission) || errors.Is(hostErr, fs.ErrPermission):
@@ -55,7 +41,7 @@ func (c *config) wayToServer(err error) string {
 
 // noSecondCloud refuses to begin a cloud on a host of a cluster: both would work on the same
 // guests and networks.
-func (c *config) noSecondCloud() error {
+func (c *Config) noSecondCloud() error {
 	if exists(c.raftDir()) {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"encoding/json"
@@ -7,25 +7,25 @@ import (
 	"net/http"
 	"net/mail"
 
-	"github.com/spf13/cobra"
-
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 )
 
-// pathTestMail is not forwarded to the leader, because each server has its own --smtp.
-const pathTestMail = "/v1/mail/test"
+// PathTestMail is not forwarded to the leader, because each server has its own --smtp.
+const PathTestMail = "/v1/mail/test"
 
-type testMailRequest struct {
+// TestMailRequest is the body of a POST to PathTestMail.
+type TestMailRequest struct {
 	To string `json:"to"`
 }
 
-type testMailResult struct {
+// TestMailResult is the answer when the mail server has accepted the mail.
+type TestMailResult struct {
 	Server string `json:"server"` // host and port of the mail server
 }
 
 // newMailer returns nil without a mail server.
-func (c *config) newMailer() (*eventbus.Mailer, error) {
-	server, err := secretText("smtp", c.SMTP)
+func (c *Config) newMailer() (*eventbus.Mailer, error) {
+	server, err := SecretText("smtp", c.SMTP)
 	if err != nil || server == "" {
 		return nil, c.blame("smtp", err)
 	}
@@ -38,7 +38,7 @@ func (c *config) newMailer() (*eventbus.Mailer, error) {
 
 // sendTestMail sends one mail in the way that topics do, and answers with the outcome.
 func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
-	var in testMailRequest
+	var in TestMailRequest
 	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
@@ -53,26 +53,5 @@ func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
-	_ = json.NewEncoder(w).Encode(testMailResult{s.cfg.mailer.Server()})
-}
-
-func mailCommand() *cobra.Command {
-	c := &cobra.Command{Use: "mail", Short: "Check the mail server that alarms and topics use"}
-	c.AddCommand(&cobra.Command{
-		Use: "test ADDRESS", Short: "Send a test mail from the running server, and show why if that fails", Args: cobra.ExactArgs(1),
-		Example: "  mica mail test amy@example.org",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			admin, err := newAdminClient(cmd)
-			if err != nil {
-				return err
-			}
-			var result testMailResult
-			if err := admin.do(cmd.Context(), http.MethodPost, pathTestMail, testMailRequest{args[0]}, &result); err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s accepted the mail for %s\n", result.Server, args[0])
-			return nil
-		},
-	})
-	return c
+	_ = json.NewEncoder(w).Encode(TestMailResult{s.cfg.mailer.Server()})
 }

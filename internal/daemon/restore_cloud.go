@@ -1,7 +1,8 @@
-package main
+package daemon
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,15 +30,15 @@ const (
 	restoreStarted  = "started"
 )
 
-func (c *config) restoreFile() string { return filepath.Join(c.DataDir, "restore") }
+func (c *Config) restoreFile() string { return filepath.Join(c.DataDir, "restore") }
 
-func (c *config) restoreStep() string {
+func (c *Config) restoreStep() string {
 	b, _ := os.ReadFile(c.restoreFile()) // most directories have none
 	return strings.TrimSpace(string(b))
 }
 
 // noteRestoreStarted is called before a server opens the data directory.
-func (c *config) noteRestoreStarted(log *slog.Logger) error {
+func (c *Config) noteRestoreStarted(log *slog.Logger) error {
 	if exists(filepath.Join(c.DataDir, "lost-hosts.json")) {
 		log.Error("an earlier release prepared this data directory for a restore that has not ended: run `mica backup restore` again with an empty data directory")
 	}
@@ -50,15 +51,16 @@ func (c *config) noteRestoreStarted(log *slog.Logger) error {
 	return atomicfile.Write(c.restoreFile(), []byte(restoreStarted+"\n"), 0o600)
 }
 
-func (c *config) checkRestoreTarget() error {
+// RestoreStarted reports whether a server has run on the data directory since PrepareRestore wrote it.
+func (c *Config) RestoreStarted() bool { return c.restoreStep() == restoreStarted }
+
+// CheckRestoreTarget returns an error if a restore would overwrite a server's state.
+func (c *Config) CheckRestoreTarget() error {
 	if files, err := os.ReadDir(c.raftDir()); err == nil && len(files) > 0 && c.restoreStep() != restorePrepared {
 		return fmt.Errorf("%s has a state already: restore into an empty data directory (--data-dir), or use `mica backup restore-instance` for a part of a running cloud", c.DataDir)
 	}
 	return nil
 }
-
-// asCluster reports whether the directory is for `mica server`. With --up it is for `mica up`, which others may join.
-func (r *cloudRestore) asCluster() bool { return r.cfg.ClusterListen != "" && !r.up }
 
 // operatorOf returns the operator's account and first region, from the settings that were saved with a state.
 func operatorOf(info cluster.BackupInfo) (model.Owned, error) {
@@ -82,12 +84,19 @@ func shutOutOld(tx *store.Tx, id string) error {
 	return store.Memberships.Delete(tx, id)
 }
 
-// prepare writes the data directory and the key file.
-func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
-	cfg, info := r.cfg, r.infos[plan.State.Name]
+// RestoreOptions are the operator's choices for PrepareRestore.
+type RestoreOptions struct {
+	// Trial makes a cloud that never writes to the repository, and Stopped leaves all instances stopped.
+	Trial, Stopped bool
+	// Cluster prepares the directory for `mica server` instead of `mica up`.
+	Cluster bool
+}
+
+// PrepareRestore writes the data directory and the key file from a backup. The info is that of the plan's state.
+func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, info cluster.BackupInfo, opt RestoreOptions) error {
 	operator, err := operatorOf(info)
 	if err == nil {
-		err = plan.Apply(r.cmd.Context(), backup.RestoreOptions{Operator: operator, Trial: r.trial, Stopped: r.stopped, ShutOut: shutOutOld})
+		err = plan.Apply(ctx, backup.RestoreOptions{Operator: operator, Trial: opt.Trial, Stopped: opt.Stopped, ShutOut: shutOutOld})
 	}
 	if err != nil {
 		return err
@@ -96,18 +105,15 @@ func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
 	if _, err := plan.DB().Snapshot().WriteTo(&state); err != nil {
 		return err
 	}
-	if err := r.clearTarget(); err != nil {
+	if err := clearTarget(cfg); err != nil {
 		return err
 	}
 	failpoint.Hit("restore.cleared")
-	if err := r.installSecrets(info.Secrets); err != nil {
+	if err := installSecrets(cfg, info.Secrets); err != nil {
 		return err
 	}
-	if err := lackingKeys(r.cmd, cfg, plan.DB().Stale()); err != nil {
-		return err
-	}
-	if r.asCluster() {
-		return restore(cfg, info, &state)
+	if opt.Cluster {
+		return RestoreServer(cfg, info, &state)
 	}
 	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
 		return err
@@ -120,9 +126,8 @@ func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
 }
 
 // clearTarget marks the directory as being restored, and removes what an earlier attempt left.
-func (r *cloudRestore) clearTarget() error {
-	cfg := r.cfg
-	if err := errors.Join(cfg.makeDirs(), cfg.checkRestoreTarget()); err != nil {
+func clearTarget(cfg *Config) error {
+	if err := errors.Join(cfg.makeDirs(), cfg.CheckRestoreTarget()); err != nil {
 		return err
 	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
@@ -151,18 +156,18 @@ func (r *cloudRestore) clearTarget() error {
 
 // installSecrets adds the backup's keys to the key file, and installs its CA so that clients keep trusting the API.
 // States of releases before schema 7 have neither.
-func (r *cloudRestore) installSecrets(secrets *cluster.BackupSecrets) error {
+func installSecrets(cfg *Config, secrets *cluster.BackupSecrets) error {
 	if secrets == nil {
 		return nil
 	}
-	keys, err := seal.Load(r.cfg.keyFile())
+	keys, err := seal.Load(cfg.KeyPath())
 	if err == nil {
 		err = keys.Add(secrets.KeyFile)
 	}
 	if err != nil {
 		return err
 	}
-	if _, err := pki.Install(r.cfg.pkiDir(), secrets.Authority, secrets.AuthorityKey); err != nil {
+	if _, err := pki.Install(cfg.PKIDir(), secrets.Authority, secrets.AuthorityKey); err != nil {
 		return fmt.Errorf("%w; remove that folder, and run this again", err)
 	}
 	return nil

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -20,13 +20,13 @@ import (
 // The operator's access key is in the state, sealed like all others. Earlier programs kept it in files of the data directory, too:
 // in root-key, and of a server that joined in its settings.
 
-func (c *config) rootKeyFile() string { return filepath.Join(c.DataDir, "root-key") }
+func (c *Config) rootKeyFile() string { return filepath.Join(c.DataDir, "root-key") }
 
 // rootKey returns the operator's access key as it is configured, or as an earlier program kept it; without either it is in the
 // state alone.
-func (c *config) rootKey() (id, secret string, err error) {
+func (c *Config) rootKey() (id, secret string, err error) {
 	if c.RootKey != "" {
-		secret, err := secretText("root-secret-key", c.RootPass)
+		secret, err := SecretText("root-secret-key", c.RootPass)
 		return c.RootKey, secret, err
 	}
 	b, err := os.ReadFile(c.rootKeyFile())

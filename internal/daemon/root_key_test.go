@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 
 // The operator's account gets a key when it is made, and never another by itself; what an earlier program kept in a file goes on.
 func TestRootKeyIsMadeOnce(t *testing.T) {
-	c := &config{DataDir: t.TempDir()}
+	c := &Config{DataDir: t.TempDir()}
 	if id, secret, err := c.rootKey(); id != "" || secret != "" || err != nil {
 		t.Errorf("nobody has said one: %q %q %v", id, secret, err)
 	}

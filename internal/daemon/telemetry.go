@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/hostagent/doctor"
@@ -21,8 +22,8 @@ const (
 	logEventsDir = "log-events"
 )
 
-// telemetryChecks returns doctor's line for each store of telemetry that exists on this machine.
-func telemetryChecks(dataDir string) (checks []doctor.Check) {
+// TelemetryChecks returns doctor's line for each store of telemetry that exists on this machine.
+func TelemetryChecks(dataDir string) (checks []doctor.Check) {
 	for _, name := range []string{metricsDir, logEventsDir} {
 		if dir := filepath.Join(dataDir, name); exists(dir) {
 			checks = append(checks, telemetryCheck("stored "+strings.ReplaceAll(name, "-", " "), dir))
@@ -51,17 +52,32 @@ func telemetryCheck(name, dir string) doctor.Check {
 	return doctor.Check{Name: name, Status: doctor.Warn, Detail: strings.Join(problems, "; "), Fix: strings.Join(fixes, "; ")}
 }
 
-func (s *serverProcess) openTelemetry() (*telemetry.Metrics, *telemetry.Logs) {
+// telemetryStores are a server's metrics and log events, and the writer that feeds both from log lines.
+type telemetryStores struct {
+	samples   *telemetry.Metrics
+	logEvents *telemetry.Logs
+	lines     *logs.Writer
+}
+
+// openTelemetry opens the stores. Log subscriptions deliver through targets.
+func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStores, error) {
+	remote, err := s.remoteWriter()
+	if err != nil {
+		return telemetryStores{}, err
+	}
 	retention := func(ctx context.Context) (func(string) int64, error) {
 		v, err := s.node.Read(ctx)
 		return func(stream string) int64 { return logs.Oldest(v, stream, time.Now()) }, err
 	}
-	return telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log), telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, logEventsDir), s.log, retention)
+	samples := telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log)
+	samples.Remote = remote
+	logEvents := telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, logEventsDir), s.log, retention)
+	return telemetryStores{samples, logEvents, &logs.Writer{Events: logEvents, Metrics: samples, Post: targets.Post, Log: s.log}}, nil
 }
 
 // remoteWriter returns nil unless samples are to go to a store of the operator's too.
 func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
-	address, err := secretText("remote-write", s.cfg.RemoteWrite)
+	address, err := SecretText("remote-write", s.cfg.RemoteWrite)
 	if err != nil || address == "" {
 		return nil, err
 	}

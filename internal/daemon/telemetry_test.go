@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"log/slog"
@@ -17,7 +17,7 @@ func TestDoctorReportsDamagedTelemetry(t *testing.T) {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if checks := telemetryChecks(data); len(checks) != 1 || checks[0].Status != doctor.Pass {
+	if checks := TelemetryChecks(data); len(checks) != 1 || checks[0].Status != doctor.Pass {
 		t.Fatalf("an empty store: %+v", checks)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "marks.json"), []byte("{"), 0o600); err != nil {
@@ -26,7 +26,7 @@ func TestDoctorReportsDamagedTelemetry(t *testing.T) {
 	if err := telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)).Close(); err != nil {
 		t.Fatal(err)
 	}
-	c := telemetryChecks(data)[0]
+	c := TelemetryChecks(data)[0]
 	if c.Status != doctor.Warn || !strings.Contains(c.Detail, "marks.json") || !strings.Contains(c.Fix, filepath.Join(dir, "damaged")) {
 		t.Errorf("a damaged store: %+v", c)
 	}

@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"fmt"
@@ -14,7 +14,7 @@ import (
 const tunnelOverhead = 50
 
 // peers has a host give guests to others and take theirs, if it has an address among them.
-func (c *config) peers(a *agent.Config, member *pki.Member, accept func(pki.Identity) error) {
+func (c *Config) peers(a *agent.Config, member *pki.Member, accept func(pki.Identity) error) {
 	if !a.Underlay.IsValid() || c.MovePort == 0 || c.Hypervisor == "sim" {
 		return
 	}
@@ -24,7 +24,7 @@ func (c *config) peers(a *agent.Config, member *pki.Member, accept func(pki.Iden
 
 // underlay is this host's address among the others, invalid without one, and the MTU of
 // guests' networks.
-func (c *config) underlay() (address netip.Addr, mtu int, err error) {
+func (c *Config) underlay() (address netip.Addr, mtu int, err error) {
 	mtu = c.MTU
 	if c.Underlay == "" {
 		if mtu == 0 {

@@ -1,72 +1,29 @@
-package main
+package daemon
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
-	"net"
-	"os"
-	"path/filepath"
-	"runtime"
-	"runtime/debug"
-	"sync"
-	"time"
 
-	"github.com/coreos/go-systemd/v22/daemon"
-	"github.com/spf13/cobra"
+	sd "github.com/coreos/go-systemd/v22/daemon"
 
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-func upCommand() *cobra.Command {
-	c := &cobra.Command{
-		Use:   "up",
-		Short: "Run a server and an agent on this host",
-		Long: "Run Mica on this host: the API, its replicated state, and the agent that boots guests.\n" +
-			"Guests belong to libvirt: ending this process, in whatever way, does not stop them.",
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := loadConfig(cmd)
-			if err == nil {
-				err = cfg.check()
-			}
-			if err == nil {
-				err = cfg.noSecondCloud()
-			}
-			if err != nil {
-				return err
-			}
-			log, err := newLogger(cfg)
-			if err != nil {
-				return err
-			}
-			slog.SetDefault(log)
-			return up(cmd.Context(), cfg, log, func() {})
-		},
+// Up runs `mica up`: it checks the settings, runs a server and an agent until ctx ends, and stops them in the opposite
+// order. It calls ready once the cloud answers.
+func Up(ctx context.Context, cfg *Config, ready func()) error {
+	if err := cfg.Check(); err != nil {
+		return err
 	}
-	upFlags(c)
-	return c
-}
-
-func newLogger(cfg *config) (*slog.Logger, error) {
-	var level slog.Level
-	if err := level.UnmarshalText([]byte(cfg.LogLevel)); err != nil {
-		return nil, fmt.Errorf("log-level: %w", err)
+	if err := cfg.noSecondCloud(); err != nil {
+		return err
 	}
-	opts := &slog.HandlerOptions{Level: level}
-	switch cfg.LogFormat {
-	case "text":
-		return slog.New(slog.NewTextHandler(os.Stderr, opts)), nil
-	case "json":
-		return slog.New(slog.NewJSONHandler(os.Stderr, opts)), nil
+	log, err := logTo(cfg)
+	if err != nil {
+		return err
 	}
-	return nil, fmt.Errorf("log-format %q: text or json is wanted", cfg.LogFormat)
-}
-
-// up runs everything until ctx ends, and stops it in the opposite order. It calls ready once the cloud answers.
-func up(ctx context.Context, cfg *config, log *slog.Logger, ready func()) error {
 	if err := cfg.makeDirs(); err != nil {
 		return err
 	}
@@ -97,11 +54,11 @@ func up(ctx context.Context, cfg *config, log *slog.Logger, ready func()) error 
 	if err := s.settled(ctx, len(a.agents)); err != nil {
 		return err
 	}
-	_, _ = daemon.SdNotify(false, daemon.SdNotifyReady) // without systemd there is nobody to tell
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	log.Info("mica is up", "https", cfg.Listen, "http", cfg.ListenHTTP, "data_dir", cfg.DataDir, "hypervisor", cfg.Hypervisor)
 	ready()
 	<-ctx.Done()
-	_, _ = daemon.SdNotify(false, daemon.SdNotifyStopping)
+	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
 		return cause
 	}
@@ -111,7 +68,7 @@ func up(ctx context.Context, cfg *config, log *slog.Logger, ready func()) error 
 
 // lockHost keeps this host's guests and networks from another Mica with the same names, by
 // whatever folders: each would take the other's for litter. Simulated hosts have none.
-func (c *config) lockHost(ctx context.Context) (io.Closer, error) {
+func (c *Config) lockHost(ctx context.Context) (io.Closer, error) {
 	if c.Hypervisor == "sim" {
 		return io.NopCloser(nil), nil
 	}
@@ -120,58 +77,4 @@ func (c *config) lockHost(ctx context.Context) (io.Closer, error) {
 		return nil, fmt.Errorf("%w: end it first, or choose other names with --name-prefix", err)
 	}
 	return l, nil
-}
-
-// collectLess: the state is small beside what requests allocate, so that collecting less often
-// buys processor time under load for some megabytes.
-func collectLess() {
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(200)
-		ballast = make([]byte, 32<<20)
-		runtime.KeepAlive(ballast)
-	}
-}
-
-// ballast counts for the collector and is never written to, so that it takes no memory. Without it
-// a small cloud's few megabytes would be gone through for each fifty launches.
-var ballast []byte
-
-// group runs goroutines that end with their context.
-type group struct {
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
-}
-
-func newGroup(ctx context.Context) (context.Context, *group) {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	return ctx, &group{cancel: cancel}
-}
-
-func (g *group) stop() {
-	g.cancel()
-	g.wg.Wait()
-}
-
-// listen opens an address, and says what to do when another has it.
-func listen(address string) (net.Listener, error) {
-	l, err := net.Listen("tcp", address)
-	if err != nil {
-		return nil, fmt.Errorf("%w: choose another with --listen and --listen-http", err)
-	}
-	return l, nil
-}
-
-func (c *config) adminSocket() string { return filepath.Join(c.RunDir, "mica.sock") }
-func (c *config) agentSocket() string { return filepath.Join(c.RunDir, "agent.sock") }
-
-// wait polls until ok or ctx ends.
-func wait(ctx context.Context, ok func() bool) error {
-	for !ok() {
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(5 * time.Millisecond):
-		}
-	}
-	return nil
 }

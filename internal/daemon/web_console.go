@@ -1,4 +1,4 @@
-package main
+package daemon
 
 import (
 	"bytes"
@@ -8,8 +8,6 @@ import (
 	"net"
 	"net/http"
 
-	"github.com/spf13/cobra"
-
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/services"
@@ -17,24 +15,24 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// pathLogin is where the operator's socket gives out links to the web console.
-const pathLogin = "/v1/console-login"
+// PathLogin is where the operator's socket gives out links to the web console.
+const PathLogin = "/v1/console-login"
 
 // serveConsolePages puts the web console in front of the API, until ctx ends.
 func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	dial := func(ctx context.Context) (net.Conn, error) {
 		var d net.Dialer
-		return d.DialContext(ctx, "unix", s.cfg.adminSocket())
+		return d.DialContext(ctx, "unix", s.cfg.AdminSocket())
 	}
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
-		API: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
+		API: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
 		Preview: services.Preview{Registry: s.registry},
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)
 		},
 	})
-	s.admin.HandleFunc("POST "+pathLogin, pages.Link)
+	s.admin.HandleFunc("POST "+PathLogin, pages.Link)
 	s.admin.HandleFunc("POST "+pathPassword, s.checkPassword)
 	s.admin.HandleFunc("POST "+console.PathSessions, pages.KeepSession)
 	s.front.Through(func(http.Handler) http.Handler { return pages })
@@ -86,29 +84,4 @@ func askLeader(ctx context.Context, socket *http.Client, in console.Login) (*act
 		return nil, apierr.WithStatus(out.Status, out.Code, "%s", out.Message)
 	}
 	return out.Who, nil
-}
-
-func (s *serverProcess) regionNames() (out []string) {
-	for _, r := range s.cfg.regions {
-		out = append(out, r.Name)
-	}
-	return out
-}
-
-func consoleLoginCommand() *cobra.Command {
-	return onAdmin(&cobra.Command{
-		Use: "console-login", Short: "Print a link that signs a browser in to the web console, once", Args: cobra.NoArgs,
-	}, func(cmd *cobra.Command, c *adminClient, _ []string) error {
-		var access struct{ Endpoint string }
-		if err := c.do(cmd.Context(), http.MethodGet, "/v1/access", nil, &access); err != nil {
-			return err
-		}
-		var link struct{ Code string }
-		if err := c.do(cmd.Context(), http.MethodPost, pathLogin, nil, &link); err != nil {
-			return err
-		}
-		// What follows # stays in the browser: it is in no log of the way there.
-		fmt.Fprintf(cmd.OutOrStdout(), "%s/#code=%s\n", access.Endpoint, link.Code)
-		return nil
-	})
 }

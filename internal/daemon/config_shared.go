@@ -1,0 +1,46 @@
+package daemon
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// settings are what all servers of a cluster have in common, by the names of the flags.
+// A host receives a part of them.
+func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
+	var regions []string
+	for _, r := range c.regions {
+		regions = append(regions, r.Name+"="+strings.Join(r.Zones, "+"))
+	}
+	out := map[string]any{"region": regions, "public-pool": c.PublicPool, "public-pool-on-lan": c.PoolOnLAN, nestedSetting: c.Nested}
+	if role == pki.RoleServer {
+		if id, secret, err := c.rootKey(); err != nil {
+			return nil, err
+		} else if id != "" {
+			out["root-access-key"], out["root-secret-key"] = id, secret
+		}
+		out["account-id"], out["cpu-overcommit"], out["memory-overcommit"], out["disk-overcommit"], out["placement"] = c.AccountID, c.CPURatio, c.MemRatio, c.DiskRatio, c.Placement
+		if len(c.Quota) > 0 {
+			out["quota"] = c.Quota
+		}
+		for name, all := range map[string][]string{"audit": c.Audit, "event-reach": c.EventReach, "image-bucket": c.ImageBucket, "image-reach": c.ImageReach} {
+			if len(all) > 0 && !slices.Equal(all, usualAudit) {
+				out[name] = all
+			}
+		}
+		if c.AuditKeep != usualAuditKeep {
+			out["audit-keep"] = c.AuditKeep.String()
+		}
+		if c.Trails != "" {
+			out["trails"] = c.Trails
+		}
+		if c.Metadata == "required" {
+			out["metadata-tokens"] = c.Metadata
+		}
+		out["certificate-life"], out["remove-dead-after"], out["host-lease"] = c.CertificateLife.String(), c.RemoveDeadAfter.String(), c.HostLease.String()
+	}
+	return json.Marshal(out)
+}

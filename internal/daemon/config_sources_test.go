@@ -1,0 +1,172 @@
+package daemon
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// load runs `mica up`'s configuration with flags, as main would, up to the check.
+func load(t *testing.T, args ...string) (*Config, error) {
+	t.Helper()
+	up := commandFlags("up")
+	if err := up.Parse(args); err != nil {
+		t.Fatal(err)
+	}
+	cfg, err := Load(up)
+	if err != nil {
+		return nil, err
+	}
+	return cfg, cfg.Check()
+}
+
+// TestConfigSources: flags win over the environment, and that over the file.
+func TestConfigSources(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "mica.yaml")
+	if err := os.WriteFile(file, []byte("account-id: \"111111111111\"\nlisten: 127.0.0.1:1\nlisten-http: 127.0.0.1:1\nregion: [eu-west-1, us-east-1=a+b]\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("MICA_LISTEN", "127.0.0.1:2")
+	t.Setenv("MICA_LISTEN_HTTP", "127.0.0.1:2")
+	t.Setenv("MICA_ZONES", "a,c")
+	cfg, err := load(t, "--config", file, "--listen-http", "127.0.0.1:3", "--quota", "vpcs-per-region=50,elastic-ips-per-region=0", "--guest-resolvers", "192.0.2.53,[2001:db8::53]:5353")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if cfg.AccountID != "111111111111" || cfg.Listen != "127.0.0.1:2" || cfg.ListenHTTP != "127.0.0.1:3" {
+		t.Errorf("account %s, https %s, http %s", cfg.AccountID, cfg.Listen, cfg.ListenHTTP)
+	}
+	if len(cfg.regions) != 2 || strings.Join(cfg.regions[0].Zones, " ") != "eu-west-1a eu-west-1c" || strings.Join(cfg.regions[1].Zones, " ") != "us-east-1a us-east-1b" {
+		t.Errorf("regions %+v", cfg.regions)
+	}
+	if len(cfg.quotas) != 2 || cfg.quotas["vpcs-per-region"] != 50 {
+		t.Errorf("quotas %v", cfg.quotas)
+	}
+	if got := strings.Join(cfg.Resolvers, " "); got != "192.0.2.53:53 [2001:db8::53]:5353" {
+		t.Errorf("resolvers %s", got)
+	}
+	if cfg.HostZone != "eu-west-1a" {
+		t.Errorf("host in %s", cfg.HostZone)
+	}
+}
+
+// TestPoolOfAnInstallation: another default is for new ones alone.
+func TestPoolOfAnInstallation(t *testing.T) {
+	for _, c := range []struct {
+		name string
+		have map[string]string
+		args []string
+		want string
+	}{
+		{"new", nil, nil, defaultPool},
+		{"of an earlier release", map[string]string{"raft/wal": ""}, nil, firstPool},
+		{"joined, or begun by this release", map[string]string{"raft/wal": "", "settings.json": `{"public-pool":"10.9.0.0/16"}`}, nil, "10.9.0.0/16"},
+		{"as the operator says", map[string]string{"raft/wal": ""}, []string{"--public-pool", "10.8.0.0/16"}, "10.8.0.0/16"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := t.TempDir()
+			for name, text := range c.have {
+				path := filepath.Join(dir, name)
+				if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			args := append([]string{"--data-dir", dir}, c.args...)
+			for range 2 { // and so it stays after the first start
+				cfg, err := load(t, args...)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if cfg.PublicPool != c.want {
+					t.Errorf("%s, want %s", cfg.PublicPool, c.want)
+				}
+				if err := errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700)); err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
+// TestConfigRefuses what makes no sense, and says what is wanted instead.
+func TestConfigRefuses(t *testing.T) {
+	for _, c := range []struct {
+		args []string
+		want string
+	}{
+		{[]string{"--region", "Mars"}, "eu-central-1"},
+		{[]string{"--zones", "aa"}, "a letter"},
+		{[]string{"--account-id", "12"}, "12 digits"},
+		{[]string{"--hypervisor", "xen"}, "libvirt or sim"},
+		{[]string{"--public-pool", "10.0.0.1/24"}, "IPv4 network"},
+		{[]string{"--root-access-key", "A"}, "go together"},
+		{[]string{"--quota", "vpcs=9"}, "vpcs-per-region"},
+		{[]string{"--quota", "vpcs-per-region=many"}, "name=number"},
+		{[]string{"--host-zone", "eu-west-1a"}, "no zone"},
+		{[]string{"--name-prefix", "Mica!"}, "lower-case"},
+		{[]string{"--accel", "hvf"}, "kvm or tcg"},
+		{[]string{"--metadata-tokens", "v2"}, "optional or required"},
+		{[]string{"--guest-resolvers", "dns.example"}, "192.0.2.53"},
+	} {
+		if _, err := load(t, c.args...); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%v: %v", c.args, err)
+		}
+	}
+	file := filepath.Join(t.TempDir(), "mica.yaml")
+	if err := os.WriteFile(file, []byte("lisen: x\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := load(t, "--config", file); err == nil || !strings.Contains(err.Error(), `"lisen"`) {
+		t.Errorf("a misspelled setting: %v", err)
+	}
+	for _, line := range []string{"throttle: maybe", "placement: maybe", "zones: [aa]"} {
+		if err := os.WriteFile(file, []byte(line+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := load(t, "--config", file); err == nil || !strings.HasPrefix(err.Error(), file+": ") {
+			t.Errorf("%s in a file: %v", line, err)
+		}
+	}
+	if err := os.WriteFile(file, []byte("placement: pack\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := load(t, "--config", file, "--placement", "maybe"); err == nil || strings.Contains(err.Error(), file) {
+		t.Errorf("a flag's value is not the file's fault: %v", err)
+	}
+}
+
+func TestSize(t *testing.T) {
+	for in, want := range map[string]int64{"512M": 512, "256G": 262144, "2T": 2 << 20} {
+		if got, err := ParseSize(in); err != nil || got != want {
+			t.Errorf("%s: %d %v", in, got, err)
+		}
+	}
+	for _, in := range []string{"", "G", "12", "-1G", "1.5G"} {
+		if _, err := ParseSize(in); err == nil {
+			t.Errorf("%q was read", in)
+		}
+	}
+}
+
+// TestSecretsByFile: a flag's secret is the text, or what a file has.
+func TestSecretsByFile(t *testing.T) {
+	dir := t.TempDir()
+	full, empty := filepath.Join(dir, "full"), filepath.Join(dir, "empty")
+	if err := errors.Join(os.WriteFile(full, []byte("s3cret/+\n"), 0o600), os.WriteFile(empty, []byte("\n"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for value, want := range map[string]string{"s3cret/+": "s3cret/+", "@" + full: "s3cret/+", "": ""} {
+		c := &Config{RootKey: "AKIA", RootPass: value}
+		if _, got, err := c.rootKey(); got != want || err != nil {
+			t.Errorf("%q is %q, %v", value, got, err)
+		}
+	}
+	for _, path := range []string{empty, filepath.Join(dir, "none")} {
+		c := &Config{Token: "@" + path}
+		if _, _, err := c.joining(); err == nil || !strings.Contains(err.Error(), "--token: ") || !strings.Contains(err.Error(), path) {
+			t.Errorf("%s: %v", path, err)
+		}
+	}
+}

@@ -1,0 +1,29 @@
+package daemon
+
+import (
+	"context"
+	"net/netip"
+	"path/filepath"
+
+	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+)
+
+// serverAlone reports whether this machine's data folder is that of `mica server`.
+func (c *Config) serverAlone() bool {
+	return exists(filepath.Join(c.DataDir, "server-id")) && !exists(filepath.Join(c.agentDir(), hostIDFile))
+}
+
+func doctorConfig(cfg *Config) doctor.Config {
+	return doctor.Config{
+		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: accel.Mode(cfg.Accel),
+		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
+		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(),
+		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
+	}
+}
+
+// HostChecks returns doctor's findings about this machine. The settings must have passed Check.
+func HostChecks(ctx context.Context, cfg *Config) []doctor.Check {
+	return doctor.Run(ctx, doctorConfig(cfg))
+}

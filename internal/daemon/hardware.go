@@ -1,0 +1,62 @@
+package daemon
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"runtime"
+	"strconv"
+	"strings"
+)
+
+// Arch returns this machine's architecture as EC2 names it.
+func Arch() string {
+	if runtime.GOARCH == "arm64" {
+		return "arm64"
+	}
+	return "x86_64"
+}
+
+// hostCPU names this machine's processor by what tells its abilities: vendor, family, model
+// and stepping. It is empty if the kernel does not say.
+func hostCPU() string {
+	b, err := os.ReadFile("/proc/cpuinfo")
+	if err != nil {
+		return ""
+	}
+	return cpuName(string(b))
+}
+
+func cpuName(cpuinfo string) string {
+	said := map[string]string{}
+	for line := range strings.Lines(cpuinfo) {
+		key, value, _ := strings.Cut(line, ":")
+		if key = strings.TrimSpace(key); key == "" {
+			break // the others are alike
+		}
+		said[key] = strings.TrimSpace(value)
+	}
+	if said["vendor_id"] == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s %s-%s-%s", said["vendor_id"], said["cpu family"], said["model"], said["stepping"])
+}
+
+// hostMemory returns what guests may have: all but a share for the host itself.
+func hostMemory() (int64, error) {
+	b, err := os.ReadFile("/proc/meminfo")
+	if err != nil {
+		return 0, err
+	}
+	for line := range strings.Lines(string(b)) {
+		if f := strings.Fields(line); len(f) > 1 && f[0] == "MemTotal:" {
+			kib, err := strconv.ParseInt(f[1], 10, 64)
+			if err != nil {
+				return 0, err
+			}
+			mib := kib >> 10
+			return max(mib-max(mib/10, 512), 0), nil
+		}
+	}
+	return 0, errors.New("/proc/meminfo does not say MemTotal")
+}

@@ -1,0 +1,113 @@
+package daemon
+
+import (
+	"context"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// joinServer makes this machine a server of the cluster that cfg.Join names.
+func joinServer(ctx context.Context, cfg *Config) error {
+	token, addresses, err := cfg.joining()
+	if err != nil {
+		return err
+	}
+	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+	if err != nil {
+		return err
+	}
+	id, err := keptID(filepath.Join(cfg.DataDir, "server-id"), ids.Server)
+	if err != nil {
+		return err
+	}
+	name, err := os.Hostname()
+	if err != nil {
+		return err
+	}
+	request := join.Request{Role: pki.RoleServer, ID: id, Address: address, Name: name, Version: Version, Schema: store.Schema}
+	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromOthers}); err != nil {
+		return err
+	}
+	_, err = pki.Join(cfg.PKIDir(), func(csr []byte) (leaf, root []byte, err error) {
+		request.CSR = csr
+		answer, err := join.Do(ctx, addresses, token, request)
+		if err != nil {
+			return nil, nil, err
+		}
+		if _, err := pki.Install(cfg.PKIDir(), answer.Authority, answer.AuthorityKey); err != nil {
+			return nil, nil, err
+		}
+		err = errors.Join(atomicfile.Write(cfg.settingsFile(), answer.Settings, 0o600), cluster.WriteRoster(cfg.DataDir, answer.Roster))
+		if err != nil {
+			return nil, nil, err
+		}
+		block, _ := pem.Decode(answer.Authority)
+		return answer.Certificate, block.Bytes, nil
+	})
+	if err != nil {
+		return fmt.Errorf("join: %w", err)
+	}
+	return nil
+}
+
+// joining reads what the operator gave to join with.
+func (c *Config) joining() (pki.Token, []string, error) {
+	text, err := SecretText("token", c.Token)
+	if err != nil {
+		return pki.Token{}, nil, err
+	}
+	if text == "" {
+		return pki.Token{}, nil, errors.New("--token is wanted to join: `mica token create` on a server makes one")
+	}
+	token, err := pki.ParseToken(text)
+	if err != nil {
+		return token, nil, err
+	}
+	var addresses []string
+	for _, a := range c.Join {
+		address, err := join.Address(a)
+		if err != nil {
+			return token, nil, fmt.Errorf("--join: %w", err)
+		}
+		addresses = append(addresses, address)
+	}
+	return token, addresses, nil
+}
+
+// advertise returns where others reach a listening address.
+func advertise(listen, given string) (string, error) {
+	host, port, err := net.SplitHostPort(listen)
+	if err != nil {
+		return "", fmt.Errorf("cluster-listen: %w", err)
+	}
+	if given != "" {
+		if _, _, err := net.SplitHostPort(given); err != nil {
+			given = net.JoinHostPort(given, port)
+		}
+		return given, nil
+	}
+	if ip := net.ParseIP(host); host != "" && (ip == nil || !ip.IsUnspecified()) {
+		return listen, nil
+	}
+	addresses, err := net.InterfaceAddrs()
+	if err != nil {
+		return "", err
+	}
+	for _, a := range addresses {
+		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
+			return net.JoinHostPort(n.IP.String(), port), nil
+		}
+	}
+	return "", errors.New("cluster-advertise: this machine has no address that others could reach; say which")
+}

@@ -1,0 +1,77 @@
+package daemon
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"time"
+)
+
+func logTo(cfg *Config) (*slog.Logger, error) {
+	log, err := newLogger(cfg)
+	if err == nil {
+		slog.SetDefault(log)
+	}
+	return log, err
+}
+
+func newLogger(cfg *Config) (*slog.Logger, error) {
+	var level slog.Level
+	if err := level.UnmarshalText([]byte(cfg.LogLevel)); err != nil {
+		return nil, fmt.Errorf("log-level: %w", err)
+	}
+	opts := &slog.HandlerOptions{Level: level}
+	switch cfg.LogFormat {
+	case "text":
+		return slog.New(slog.NewTextHandler(os.Stderr, opts)), nil
+	case "json":
+		return slog.New(slog.NewJSONHandler(os.Stderr, opts)), nil
+	}
+	return nil, fmt.Errorf("log-format %q: text or json is wanted", cfg.LogFormat)
+}
+
+// collectLess: the state is small beside what requests allocate, so that collecting less often
+// buys processor time under load for some megabytes.
+func collectLess() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(200)
+		ballast = make([]byte, 32<<20)
+		runtime.KeepAlive(ballast)
+	}
+}
+
+// ballast counts for the collector and is never written to, so that it takes no memory. Without it
+// a small cloud's few megabytes would be gone through for each fifty launches.
+var ballast []byte
+
+// group runs goroutines that end with their context.
+type group struct {
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+}
+
+func newGroup(ctx context.Context) (context.Context, *group) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	return ctx, &group{cancel: cancel}
+}
+
+func (g *group) stop() {
+	g.cancel()
+	g.wg.Wait()
+}
+
+// wait polls until ok or ctx ends.
+func wait(ctx context.Context, ok func() bool) error {
+	for !ok() {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(5 * time.Millisecond):
+		}
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package daemon
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// RestoreServer makes the first server of a new cluster from a saved state, in a data directory that has no state.
+func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error {
+	if err := cfg.makeDirs(); err != nil {
+		return err
+	}
+	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+	if err != nil {
+		return err
+	}
+	if files, err := os.ReadDir(cfg.raftDir()); err == nil && len(files) > 0 { // an empty one is where a disk is mounted
+		return fmt.Errorf("%s has a state already", cfg.DataDir)
+	}
+	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
+		return err
+	}
+	ca, err := pki.Open(cfg.PKIDir())
+	if err != nil {
+		return err
+	}
+	cfg.serverOnly = true
+	member, err := ownMember(cfg, ca)
+	if err == nil && member == nil {
+		member, err = firstMember(cfg, ca, "")
+	}
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
+		return err
+	}
+	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)
+	if err != nil {
+		return err
+	}
+	// Last: with it the directory is a server's.
+	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), member.Identity().ID)
+}
+
+// ownMember returns the certificate of the data directory's own server, by whose key hosts know it. It
+// removes one that came with another server's folder.
+func ownMember(cfg *Config, ca *pki.Authority) (*pki.Member, error) {
+	id, err := os.ReadFile(filepath.Join(cfg.DataDir, "server-id"))
+	if err == nil {
+		member, err := pki.OpenMember(cfg.PKIDir())
+		if err == nil && member != nil && member.Identity().ID == strings.TrimSpace(string(id)) && member.Digest() == ca.Digest() {
+			return member, nil
+		}
+	}
+	for _, name := range []string{"member.pem", "next-member.pem"} {
+		if err := os.Remove(filepath.Join(cfg.PKIDir(), name)); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// Recover makes a stopped server the only member of its cluster, and returns its id.
+func Recover(cfg *Config) (string, error) {
+	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+	if err != nil {
+		return "", err
+	}
+	id := aloneID
+	if member, err := pki.OpenMember(cfg.PKIDir()); err != nil {
+		return "", err
+	} else if member != nil {
+		id = member.Identity().ID
+	}
+	if ca, err := pki.OpenExisting(cfg.PKIDir()); err != nil {
+		return "", err
+	} else if ca == nil { // it makes a new one, and a certificate by that
+		if err := os.RemoveAll(filepath.Join(cfg.PKIDir(), "member.pem")); err != nil {
+			return "", err
+		}
+	}
+	if err := cluster.MarkAlone(cfg.DataDir); err != nil {
+		return "", err
+	}
+	err = consensus.Recover(consensus.Config{ID: id, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address)
+	if errors.Is(err, consensus.ErrInUse) {
+		return "", errors.New("the server runs: end it first")
+	}
+	if err == nil {
+		err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), id)
+	}
+	return id, err
+}

@@ -1,0 +1,40 @@
+package daemon
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// ensure makes what is to be there before the first call.
+func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
+	if tx.Knows(2) && len(s.keys.Names()) == 0 && !slices.ContainsFunc(slices.Collect(store.SealKeys.List(tx)), func(*model.SealKey) bool { return true }) {
+		return errors.New("the key that seals secrets is being made") // a new cloud's first secret waits for it
+	}
+	if err := ensureRoot(tx, s.cfg.AccountID, key, secret); err != nil {
+		return err
+	}
+	if err := envelope.Maintain(tx, s.keys); err != nil {
+		return err
+	}
+	for a := range store.Accounts.List(tx) {
+		if err := s.ensureAccount(tx, a.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ensureAccount makes what an account has from the start in each region.
+func (s *serverProcess) ensureAccount(tx *store.Tx, account string) error {
+	for _, r := range s.cfg.regions {
+		if err := ec2.EnsureAccountNetwork(tx, account, r.Name, r.Zones); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+package daemon
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// newOperator builds the API of the operator's socket.
+func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret string) *adminapi.API {
+	cfg := s.cfg
+	api := &adminapi.API{
+		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
+		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types),
+		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
+		Status:    func() any { return s.node.Status() },
+		RecentLog: func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) },
+		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {
+			question := services.Question{Who: who, Action: action, Resource: resource, Given: given}
+			return services.Explain(s.registry, v, cfg.regionNames(), question)
+		},
+		Access: adminapi.Access{
+			Region: cfg.regions[0].Name, Endpoint: s.endpoint(), AccessKey: rootKey, SecretKey: rootSecret, Account: cfg.AccountID,
+		},
+	}
+	if cfg.Listen != "" {
+		api.Access.CABundle = s.ca.File()
+	}
+	return api
+}
+
+// quotas is what the operator may grant.
+func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
+	out := adminapi.Quotas{
+		Limits: quota.Limits{All: ec2.Quotas(), Cloud: s.cfg.quotas},
+		Usage: func(r store.Reader, account, region string, q *quota.Quota) (int, bool) {
+			return ec2.Usage(r, types, account, region, q)
+		},
+	}
+	for _, r := range s.cfg.regions {
+		out.Regions = append(out.Regions, r.Name)
+	}
+	return out
+}
+
+// registerImage makes an image's row in its region.
+func (s *serverProcess) registerImage(tx *store.Tx, in adminapi.Image) (string, error) {
+	if in.Region == "" {
+		in.Region = s.cfg.regions[0].Name
+	}
+	if !slices.ContainsFunc(s.cfg.regions, func(r regionConfig) bool { return r.Name == in.Region }) {
+		return "", fmt.Errorf("this cloud has no region %q", in.Region)
+	}
+	image, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{
+		Owner: model.Owned{Account: s.cfg.AccountID, Region: in.Region}, Name: in.Name, Description: in.Description, Arch: in.Arch,
+		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes, BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM, Public: in.Public,
+	})
+	if err != nil {
+		return "", err
+	}
+	return image.ID, nil
+}
+
+func (s *serverProcess) readLog(ctx context.Context, fn func(any) error) error {
+	return s.node.ReadLog(func(r consensus.LogRecord) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		for i := range r.Rows {
+			r.Rows[i].Row = withoutSecrets(r.Rows[i].Row)
+		}
+		return fn(r)
+	})
+}
+
+// withoutSecrets returns a row as it may be shown: who changed what is in the audit
+// trail, secrets are not.
+func withoutSecrets(row any) any {
+	const hidden = "(hidden)"
+	switch r := row.(type) {
+	case *model.AccessKey:
+		shown := *r
+		shown.Secret = hidden
+		return &shown
+	case *model.Instance:
+		if len(r.UserData) == 0 {
+			return r
+		}
+		shown := *r
+		shown.UserData = []byte(hidden)
+		return &shown
+	case *model.Stray: // with the guest's user data
+		shown := *r
+		shown.Assignment = nil
+		return &shown
+	case *model.BackupPlan:
+		shown := *r
+		shown.Key = nil
+		return &shown
+	case *model.LifecyclePolicy:
+		shown := *r
+		shown.Key = nil
+		return &shown
+	case *model.ClientToken:
+		shown := *r
+		shown.Response = nil
+		return &shown
+	}
+	return row
+}

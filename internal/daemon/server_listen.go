@@ -1,0 +1,165 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/hostagent/dns"
+)
+
+// listen takes the API's ports, so that a port of somebody else's ends this process before it
+// has touched anything. Who calls early waits until the API is served.
+func (s *serverProcess) listen() error {
+	for _, address := range []string{s.cfg.ListenHTTP, s.cfg.Listen} {
+		if address == "" {
+			continue
+		}
+		l, err := listen(address)
+		if err != nil {
+			s.closeListeners()
+			return err
+		}
+		s.listeners = append(s.listeners, l)
+	}
+	return nil
+}
+
+// listen opens an address, and says what to do when another has it.
+func listen(address string) (net.Listener, error) {
+	l, err := net.Listen("tcp", address)
+	if err != nil {
+		return nil, fmt.Errorf("%w: choose another with --listen and --listen-http", err)
+	}
+	return l, nil
+}
+
+func (s *serverProcess) closeListeners() {
+	for _, d := range s.listeners {
+		_ = d.Close()
+	}
+}
+
+// serve answers on the admin socket, and on the API's listeners when the state is as new as the
+// cluster's: before that, known keys would look unknown.
+func (s *serverProcess) serve(ctx context.Context) error {
+	cert, err := s.ca.Server(s.certNames()...)
+	if err != nil {
+		return err
+	}
+	if s.cfg.Listen != "" {
+		https := &s.listeners[len(s.listeners)-1]
+		*https = server.TLS(*https, cert.GetCertificate)
+	}
+	listeners := append(slices.Clone(s.listeners), server.TLS(s.visitors, cert.GetCertificate))
+	admin, err := server.Listen(s.cfg.AdminSocket())
+	if err != nil {
+		return err
+	}
+	c, fronts := newGroup(ctx)
+	s.fronts = fronts
+	s.serveConsolePages(c)
+	if err := s.serveSerialConsoles(c); err != nil {
+		return err
+	}
+	fronts.wg.Go(func() { s.end(s.admin.Serve(c, admin)) })
+	fronts.wg.Go(func() {
+		if s.catchUp(c) {
+			s.sealer.Await(c)
+			s.end(s.front.Serve(c, listeners...))
+		}
+	})
+	return nil
+}
+
+func (s *serverProcess) ready() error {
+	switch leader := s.node.LeaderServer(); {
+	case s.node.Leader():
+	case leader.ID == "" || leader.ID == s.id:
+		return errors.New("no leader is known yet")
+	case !s.caughtUp.Load():
+		return errors.New("the state is still on its way here")
+	}
+	return nil
+}
+
+// catchUp waits until this server has what was committed before it started.
+func (s *serverProcess) catchUp(ctx context.Context) bool {
+	for ctx.Err() == nil {
+		if _, err := s.node.Read(ctx); err == nil {
+			s.caughtUp.Store(true)
+			return true
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+	return false
+}
+
+// settled waits until the first calls will find what they need: a leader, the account,
+// and this host's agents.
+func (s *serverProcess) settled(ctx context.Context, hosts int) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, time.Minute, errors.New("the server did not settle within a minute; its log says why"))
+	defer cancel()
+	return wait(ctx, func() bool {
+		v := s.node.Stale()
+		up := 0
+		for h := range store.Hosts.List(v) {
+			if h.Up && (s.dispatch.Connected(h.ID) || !s.node.Leader() && s.cluster != nil) {
+				up++
+			}
+		}
+		if hosts == 0 && s.ready() != nil {
+			return false
+		}
+		for range store.RemovedHosts.List(v) { // they try, and are refused
+			up++
+		}
+		return up >= hosts && len(slices.Collect(store.VPCs.By(v, "account", s.cfg.AccountID))) >= len(s.cfg.regions)
+	})
+}
+
+// certNames are what clients may call this server.
+func (s *serverProcess) certNames() []string {
+	names := append([]string{"localhost", "127.0.0.1", "::1", dns.API}, s.cfg.ServerName...)
+	if host, _, err := net.SplitHostPort(s.cfg.Listen); err == nil && host != "" && host != "0.0.0.0" && host != "::" {
+		names = append(names, host)
+	}
+	if host, err := os.Hostname(); err == nil {
+		names = append(names, host)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+func (s *serverProcess) hostPort() string {
+	address := s.cfg.Listen
+	if address == "" {
+		address = s.cfg.ListenHTTP
+	}
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return address
+	}
+	if len(s.cfg.ServerName) > 0 {
+		host = s.cfg.ServerName[0]
+	} else if host == "" || host == "0.0.0.0" || host == "::" {
+		host = "localhost"
+	}
+	return net.JoinHostPort(host, port)
+}
+
+func (s *serverProcess) endpoint() string {
+	if s.cfg.Listen == "" {
+		return "http://" + s.hostPort()
+	}
+	return "https://" + s.hostPort()
+}
