@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httputil"
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -27,6 +28,8 @@ type Config struct {
 	// SignIn checks a password, and returns whose it is. Its errors are *apierr.Error.
 	SignIn  func(ctx context.Context, in Login) (*action.Identity, error)
 	Preview Preview
+	// IssuerReach lists the networks that OpenID Connect issuers may be in besides the internet.
+	IssuerReach []netip.Prefix
 	// Until ends what lasts, such as streams, so that the server can go down.
 	Until context.Context
 	Now   func() time.Time // nil is time.Now
@@ -53,6 +56,7 @@ func New(cfg Config) *Console {
 		cfg.Now = time.Now
 	}
 	c := &Console{cfg: cfg, sessions: auth.SessionsFrom(cfg.DB), socket: operatorSocket(cfg.Operator)}
+	c.issuers.Reach, c.issuers.Log = cfg.IssuerReach, cfg.Log
 	c.operator = &httputil.ReverseProxy{
 		Rewrite:   func(r *httputil.ProxyRequest) { r.Out.URL.Scheme, r.Out.URL.Host, r.Out.Host = "http", "mica", "mica" },
 		Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return cfg.Operator(ctx) }, MaxIdleConnsPerHost: 8},

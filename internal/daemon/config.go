@@ -74,6 +74,8 @@ type Config struct {
 	ImageBucket []string `flag:"image-bucket"`
 	ImageReach  []string `flag:"image-reach"`
 
+	IssuerReach []string `flag:"issuer-reach"`
+
 	GuestReach []string `flag:"guest-reach"`
 	Resolvers  []string `flag:"guest-resolvers"`
 	EndRevoked bool     `flag:"end-revoked-connections"`
@@ -119,6 +121,7 @@ type Config struct {
 	mailer        *eventbus.Mailer
 	imageBuckets  map[string]string
 	imageReach    []netip.Prefix
+	issuerReach   []netip.Prefix
 	// serverOnly and hostOnly say that only the one is in this process.
 	serverOnly, hostOnly bool
 }

@@ -161,7 +161,7 @@ func (c *Config) checkAPI() (err error) {
 }
 
 func (c *Config) checkLists() (err error) {
-	if c.reach, err = parseNetworks(c.GuestReach); err != nil {
+	if c.reach, err = parseIPv4Networks(c.GuestReach); err != nil {
 		return c.named("guest-reach", err)
 	}
 	if c.eventReach, err = parseNetworks(c.EventReach); err != nil {
@@ -169,6 +169,9 @@ func (c *Config) checkLists() (err error) {
 	}
 	if c.imageReach, err = parseNetworks(c.ImageReach); err != nil {
 		return c.named("image-reach", err)
+	}
+	if c.issuerReach, err = parseNetworks(c.IssuerReach); err != nil {
+		return c.named("issuer-reach", err)
 	}
 	if c.Resolvers, err = parseResolvers(c.Resolvers); err != nil {
 		return c.blame("guest-resolvers", err)

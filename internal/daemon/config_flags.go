@@ -85,6 +85,7 @@ func apiFlags(f *pflag.FlagSet) {
 	f.String("remote-write", "", "a Prometheus remote write `URL` that gets all samples too, on every server; or @FILE")
 	f.StringSlice("image-bucket", nil, "`NAME=PLACE` of a bucket that accounts may import images from and export them to: a folder that all hosts have, or s3://BUCKET/PREFIX?endpoint=https://HOST; ACCOUNT/NAME=PLACE is for one account")
 	f.StringSlice("image-reach", nil, "addresses and networks that accounts may import images from, beside the internet")
+	f.StringSlice("issuer-reach", nil, "addresses and networks that accounts' OpenID Connect issuers may be in, besides the internet")
 	f.String("metadata-tokens", "optional", "optional, or required: new instances take version 2 of the metadata service alone, unless their account or launch says otherwise")
 	f.Duration("host-lease", 30*time.Second, "how long a host may be silent before it counts as down")
 	acceptMap(f, "region", "+")

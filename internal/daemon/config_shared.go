@@ -26,7 +26,10 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		if len(c.Quota) > 0 {
 			out["quota"] = c.Quota
 		}
-		for name, all := range map[string][]string{"audit": c.Audit, "event-reach": c.EventReach, "image-bucket": c.ImageBucket, "image-reach": c.ImageReach} {
+		for name, all := range map[string][]string{
+			"audit": c.Audit, "image-bucket": c.ImageBucket,
+			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach,
+		} {
 			if len(all) > 0 && !slices.Equal(all, usualAudit) {
 				out[name] = all
 			}

@@ -2,10 +2,14 @@ package daemon
 
 import (
 	"errors"
+	"fmt"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/pki"
 )
 
 // load runs `mica up`'s configuration with flags, as main would, up to the check.
@@ -108,6 +112,8 @@ func TestConfigRefuses(t *testing.T) {
 		{[]string{"--name-prefix", "Mica!"}, "lower-case"},
 		{[]string{"--accel", "hvf"}, "kvm or tcg"},
 		{[]string{"--metadata-tokens", "v2"}, "optional or required"},
+		{[]string{"--issuer-reach", "sso.example"}, "issuer-reach: "},
+		{[]string{"--guest-reach", "2001:db8::/64"}, "IPv4"},
 		{[]string{"--guest-resolvers", "dns.example"}, "192.0.2.53"},
 	} {
 		if _, err := load(t, c.args...); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -167,6 +173,30 @@ func TestSecretsByFile(t *testing.T) {
 		c := &Config{Token: "@" + path}
 		if _, _, err := c.joining(); err == nil || !strings.Contains(err.Error(), "--token: ") || !strings.Contains(err.Error(), path) {
 			t.Errorf("%s: %v", path, err)
+		}
+	}
+}
+
+// The exceptions of the outbound dialer can be IPv6 networks, and a server that joins receives them.
+func TestJoiningServersReceiveTheReach(t *testing.T) {
+	const networks = "10.0.0.5,2001:db8::/64"
+	first, err := load(t, "--data-dir", t.TempDir(), "--event-reach", networks, "--image-reach", networks, "--issuer-reach", networks)
+	if err != nil {
+		t.Fatal(err)
+	}
+	shared, err := first.settings(pki.RoleServer)
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	writeSettings(t, filepath.Join(dir, "settings.json"), string(shared))
+	second, err := load(t, "--data-dir", dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, got := range map[string][]netip.Prefix{"event": second.eventReach, "image": second.imageReach, "issuer": second.issuerReach} {
+		if fmt.Sprint(got) != "[10.0.0.5/32 2001:db8::/64]" {
+			t.Errorf("%s-reach is %v", name, got)
 		}
 	}
 }

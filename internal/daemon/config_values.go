@@ -15,19 +15,30 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// parseNetworks reads IPv4 networks. A single address is read as a /32.
+// parseNetworks reads IPv4 and IPv6 networks. A single address is a network with only that address.
 func parseNetworks(all []string) (out []netip.Prefix, err error) {
 	for _, s := range all {
 		p, err := netip.ParsePrefix(s)
 		if a, single := netip.ParseAddr(s); single == nil {
 			p, err = netip.PrefixFrom(a, a.BitLen()), nil
 		}
-		if err != nil || !p.Addr().Is4() || p != p.Masked() {
-			return nil, fmt.Errorf("%q: an IPv4 address, or a network such as 192.168.50.0/24, is wanted", s)
+		if err != nil || p.Addr().Is4In6() || p != p.Masked() {
+			return nil, fmt.Errorf("%q: must be an address, or a network such as 192.168.50.0/24", s)
 		}
 		out = append(out, p)
 	}
 	return out, nil
+}
+
+// parseIPv4Networks is parseNetworks for settings of guests' networks, which have no IPv6.
+func parseIPv4Networks(all []string) ([]netip.Prefix, error) {
+	out, err := parseNetworks(all)
+	for i, p := range out {
+		if !p.Addr().Is4() {
+			return nil, fmt.Errorf("%q: must be an IPv4 address, or a network such as 192.168.50.0/24", all[i])
+		}
+	}
+	return out, err
 }
 
 var bucketName = regexp.MustCompile(`^([0-9]{12}/)?[a-z0-9][a-z0-9.-]{1,62}$`)

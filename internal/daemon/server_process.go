@@ -128,7 +128,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		Services: services.Config{
 			Env: kit.Env{
 				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil,
-				CheckTarget: targets.Check, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
+				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
 			},
 			EC2: ec2.Deps{
 				Regions: s.regions(), Types: types, PublicPool: cfg.pool, Placement: cfg.policy(), Quotas: cfg.quotas,

@@ -56,7 +56,7 @@ func issuer(t *testing.T) *httptest.Server {
 // TestConsoleByIssuer: somebody signs in by the issuer that an account trusts, and may do what the role may.
 func TestConsoleByIssuer(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m, by := Start(t, Options{Sim: true}), issuer(t)
+	m, by := Start(t, Options{Sim: true, Flags: []string{"--issuer-reach", "127.0.0.1"}}), issuer(t)
 	sum := sha1.Sum(by.Certificate().Raw)
 	m.MustAWS(nil, "iam", "create-open-id-connect-provider", "--url", by.URL, "--client-id-list", "console", "--thumbprint-list", hex.EncodeToString(sum[:]))
 	name := strings.TrimPrefix(by.URL, "https://")

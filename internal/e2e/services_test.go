@@ -21,7 +21,7 @@ import (
 // adds an action adds its command to testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
 	testkit.NotShort(t)
-	m, dir := Start(t, Options{Sim: true}), t.TempDir()
+	m, dir := Start(t, Options{Sim: true, Flags: []string{"--issuer-reach", "127.0.0.1"}}), t.TempDir()
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
 		t.Fatal(err)

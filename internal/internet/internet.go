@@ -1,69 +1,50 @@
-// Package internet tells the internet's addresses from those of inner networks. Accounts name URLs that servers and hosts
-// then open, and those reach more than accounts may.
+// Package internet opens the connections whose destination an account chooses: webhooks, OpenID Connect issuers and image
+// imports. Servers and hosts can reach more than accounts may, so all such connections go through [Dialer].
 package internet
 
 import (
 	"net"
 	"net/netip"
 	"slices"
-	"syscall"
-	"time"
 )
 
-// inner are networks that are not the internet, besides what netip knows (IANA's registries of
-// special-purpose addresses).
-var inner = []netip.Prefix{
-	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"), netip.MustParsePrefix("198.18.0.0/15"),
-	netip.MustParsePrefix("240.0.0.0/4"), netip.MustParsePrefix("64:ff9b::/96"), netip.MustParsePrefix("64:ff9b:1::/48"), netip.MustParsePrefix("2002::/16"), netip.MustParsePrefix("2001::/32"),
+// special are networks outside the internet that netip does not know, from IANA's registries of special-purpose addresses.
+var special = []netip.Prefix{
+	netip.MustParsePrefix("0.0.0.0/8"),      // "this network"
+	netip.MustParsePrefix("100.64.0.0/10"),  // carrier-grade NAT
+	netip.MustParsePrefix("192.0.0.0/24"),   // IETF protocol assignments
+	netip.MustParsePrefix("198.18.0.0/15"),  // benchmarks, and Mica's default public pool
+	netip.MustParsePrefix("240.0.0.0/4"),    // reserved
+	netip.MustParsePrefix("fec0::/10"),      // site-local
+	netip.MustParsePrefix("::/96"),          // IPv4-compatible; this and the following networks embed IPv4 addresses
+	netip.MustParsePrefix("64:ff9b::/96"),   // NAT64
+	netip.MustParsePrefix("64:ff9b:1::/48"), // local NAT64
+	netip.MustParsePrefix("2002::/16"),      // 6to4
+	netip.MustParsePrefix("2001::/32"),      // Teredo
 }
 
-// Has reports whether an address is on the internet.
-func Has(ip netip.Addr) bool {
-	ip = plain(ip)
-	return ip.IsGlobalUnicast() && !ip.IsPrivate() && !within(ip, inner)
+// permitted reports whether an address is in an allowed network, or else is public and outside the machine's own networks.
+func permitted(ip netip.Addr, allowed, own []netip.Prefix) bool {
+	ip = ip.Unmap().WithZone("")
+	public := ip.IsGlobalUnicast() && !ip.IsPrivate() && !within(ip, special)
+	return within(ip, allowed) || public && !within(ip, own)
 }
-
-func plain(ip netip.Addr) netip.Addr { return ip.Unmap().WithZone("") }
 
 func within(ip netip.Addr, networks []netip.Prefix) bool {
 	return slices.ContainsFunc(networks, func(p netip.Prefix) bool { return p.Contains(ip) })
 }
 
-// Dialer connects to the internet and to the networks besides. Each address is checked when it is known, whatever name led
-// there. Refuse makes the error for another one.
-func Dialer(besides []netip.Prefix, refuse func(address string) error) *net.Dialer {
-	return dialer(besides, Has, refuse)
-}
-
-// StrictDialer is Dialer without this machine's own networks, which may have addresses of the internet.
-func StrictDialer(besides []netip.Prefix, refuse func(address string) error) *net.Dialer {
-	return dialer(besides, func(ip netip.Addr) bool {
-		own, err := ownNetworks()
-		return err == nil && Has(ip) && !within(plain(ip), own)
-	}, refuse)
-}
-
-func dialer(besides []netip.Prefix, has func(netip.Addr) bool, refuse func(address string) error) *net.Dialer {
-	return &net.Dialer{Timeout: 10 * time.Second, Control: func(_, address string, _ syscall.RawConn) error {
-		to, err := netip.ParseAddrPort(address)
-		if err != nil || !allows(to.Addr(), besides, has) {
-			return refuse(address)
+// networksOf returns the networks that a machine with these interface addresses is directly connected to.
+func networksOf(addresses []net.Addr) (out []netip.Prefix) {
+	for _, a := range addresses {
+		p, err := netip.ParsePrefix(a.String())
+		if err != nil {
+			continue
 		}
-		return nil
-	}}
-}
-
-func allows(ip netip.Addr, besides []netip.Prefix, has func(netip.Addr) bool) bool {
-	return within(plain(ip), besides) || has(ip)
-}
-
-// ownNetworks are those that this machine has an address in.
-func ownNetworks() (out []netip.Prefix, err error) {
-	all, err := net.InterfaceAddrs()
-	for _, a := range all {
-		if p, err := netip.ParsePrefix(a.String()); err == nil {
-			out = append(out, p.Masked())
+		if p.Addr().Is6() && p.Bits() > 64 { // DHCPv6 assigns a /128, although the link is a /64
+			p = netip.PrefixFrom(p.Addr(), 64)
 		}
+		out = append(out, p.Masked())
 	}
-	return out, err
+	return out
 }

@@ -2,12 +2,17 @@ package eventbus
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -166,5 +171,20 @@ func TestTargets(t *testing.T) {
 		if err := targets.Check("111111111111", arn); (err == nil) != fine {
 			t.Errorf("%s: %v", arn, err)
 		}
+	}
+}
+
+// A webhook on this machine receives events only if the operator allows its address.
+func TestWebhooksNeedTheReach(t *testing.T) {
+	var calls atomic.Int32
+	hook := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { calls.Add(1) }))
+	defer hook.Close()
+	err := new(Targets).Post(t.Context(), hook.URL, []byte("{}"))
+	if !errors.Is(err, ErrFinal) || !strings.Contains(err.Error(), "add 127.0.0.1 to --event-reach") || calls.Load() != 0 {
+		t.Errorf("without an exception: %d calls, %v", calls.Load(), err)
+	}
+	allowed := &Targets{Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}
+	if err := allowed.Post(t.Context(), hook.URL, []byte("{}")); err != nil || calls.Load() != 1 {
+		t.Errorf("with an exception: %d calls, %v", calls.Load(), err)
 	}
 }

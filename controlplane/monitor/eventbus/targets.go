@@ -169,6 +169,10 @@ func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) 
 		req.Header.Set(k, v)
 	}
 	resp, err := t.http().Do(req)
+	if refused, ok := errors.AsType[*internet.RefusedError](err); ok { // only the operator sees errors of deliveries
+		return final(fmt.Errorf("%s is in a private network or in one of this machine's networks; to allow it, add %s to %s",
+			refused.Host, refused.Address, refused.Flag))
+	}
 	if e, ok := errors.AsType[*url.Error](err); ok { // it has the URL, with any token in it
 		return fmt.Errorf("%s: %w", u.Host, e.Err)
 	} else if err != nil {
@@ -185,17 +189,8 @@ func (t *Targets) post(ctx context.Context, to *model.EventTarget, body []byte) 
 	return fmt.Errorf("%s answers %s: %w", u.Host, resp.Status, ErrFinal)
 }
 
-// http is the client of webhooks. Accounts say where they are, and servers reach more than accounts
-// may: each address is checked when it is known, and no redirect is followed.
+// http returns the client for webhooks, whose URLs accounts choose.
 func (t *Targets) http() *http.Client {
-	t.once.Do(func() {
-		dialer := internet.Dialer(t.Reach, func(address string) error {
-			return fmt.Errorf("events are not sent to %s: the operator allows networks with --event-reach: %w", address, ErrFinal)
-		})
-		t.client = &http.Client{
-			Transport:     &http.Transport{DialContext: dialer.DialContext, MaxIdleConns: 100, IdleConnTimeout: time.Minute, ForceAttemptHTTP2: true},
-			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		}
-	})
+	t.once.Do(func() { t.client = internet.Dialer{Allow: t.Reach, Flag: "--event-reach"}.Client() })
 	return t.client
 }

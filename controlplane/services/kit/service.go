@@ -5,6 +5,7 @@ package kit
 import (
 	"context"
 	"log/slog"
+	"net/netip"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/trail"
@@ -64,6 +65,8 @@ type Env struct {
 	Mail bool
 	// CheckTarget returns an error if an account may not send events to a target.
 	CheckTarget func(account, target string) error
+	// IssuerReach lists the networks that OpenID Connect issuers may be in besides the internet.
+	IssuerReach []netip.Prefix
 	// LookupCalls searches the audit trails of all servers.
 	LookupCalls func(ctx context.Context, q trail.Query) (trail.Found, error)
 	// Command sends a command to a host and waits for the reply.

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -91,7 +92,7 @@ func (p *provider) token(t *testing.T, alg jose.SignatureAlgorithm, id string, c
 // TestAssumeRoleWithWebIdentity: a token opens the role whose trust policy names its issuer, its audience and whom it
 // is about; nothing else does.
 func TestAssumeRoleWithWebIdentity(t *testing.T) {
-	p, db, issuers := newProvider(t), cloud(t), new(issuer.Verifier)
+	p, db, issuers := newProvider(t), cloud(t), &issuer.Verifier{Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}
 	name := strings.TrimPrefix(p.URL, "https://")
 	arn := "arn:aws:iam::" + account + ":oidc-provider/" + name
 	trust := fmt.Sprintf(`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Federated":%q},"Action":"sts:AssumeRoleWithWebIdentity","Condition":{"StringEquals":{"%s:aud":"mica"},"StringLike":{"%s:sub":"repo:north/*"}}}}`, arn, name, name)

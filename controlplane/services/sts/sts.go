@@ -14,16 +14,16 @@ import (
 )
 
 // New returns the service.
-func New(*kit.Env) kit.Service {
-	return kit.Service{API: sts.Service, Register: register}
+func New(env *kit.Env) kit.Service {
+	issuers := &issuer.Verifier{Reach: env.IssuerReach, Log: env.Log}
+	return kit.Service{API: sts.Service, Register: func(r *kit.Registry) { register(r, issuers) }}
 }
 
-func register(r *kit.Registry) {
+func register(r *kit.Registry, issuers *issuer.Verifier) {
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetCallerIdentity", Resource: "identity"}, getCallerIdentity)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "AssumeRole", Resource: "role", Mutates: true}, assumeRole)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetSessionToken", Resource: "identity", Mutates: true}, getSessionToken)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetFederationToken", Resource: "identity", Mutates: true}, getFederationToken)
-	issuers := new(issuer.Verifier)
 	wire.HandlePrepared(r, wire.Spec{Service: "sts", Name: "AssumeRoleWithWebIdentity", Resource: "role", Mutates: true, Partial: "OpenID Connect alone"}, func(ctx context.Context, in *sts.AssumeRoleWithWebIdentityRequest) (any, error) {
 		return vouch(ctx, issuers, in)
 	}, assumeRoleWithWebIdentity)

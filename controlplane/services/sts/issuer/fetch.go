@@ -12,10 +12,10 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/netip"
 	"slices"
-	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/internet"
 )
 
 const (
@@ -23,11 +23,13 @@ const (
 	maxAnswer = 256 << 10
 )
 
-// client speaks HTTPS to servers whose certificates the machine trusts, or that have one with a thumbprint in their
-// chain. It follows no redirects.
-func client(thumbprints []string) *http.Client {
-	dialer := &net.Dialer{Control: func(_, address string, _ syscall.RawConn) error { return reachable(address) }}
-	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
+// client speaks HTTPS to servers whose certificates the machine trusts, or that have a certificate with one of the
+// thumbprints in their chain. It follows no redirects.
+func (v *Verifier) client(thumbprints []string) *http.Client {
+	dialer := internet.Dialer{Allow: v.Reach, Flag: "--issuer-reach"}
+	c := dialer.Client()
+	c.CheckRedirect = func(*http.Request, []*http.Request) error { return errors.New("it redirects, which is not followed") }
+	c.Transport.(*http.Transport).DialTLSContext = func(ctx context.Context, network, address string) (net.Conn, error) {
 		host, _, err := net.SplitHostPort(address)
 		if err != nil {
 			return nil, err
@@ -46,23 +48,17 @@ func client(thumbprints []string) *http.Client {
 		}
 		return conn, nil
 	}
-	return &http.Client{
-		CheckRedirect: func(*http.Request, []*http.Request) error { return errors.New("it redirects, which is not followed") },
-		Transport:     &http.Transport{DialTLSContext: dial, MaxResponseHeaderBytes: 64 << 10},
-	}
+	return c
 }
 
-// reachable refuses addresses that are for a machine and its nearest alone, such as metadata services: anybody who may
-// add an issuer has the servers ask it.
-func reachable(address string) error {
-	at, err := netip.ParseAddrPort(address)
-	if err != nil {
-		return err
+// logRefusal tells the operator about an issuer that the dialer refused. Earlier releases reached private networks
+// without a setting, so this line is how an operator finds out why sign-ins fail after an upgrade.
+func (v *Verifier) logRefusal(issuer string, err error) {
+	if refused, ok := errors.AsType[*internet.RefusedError](err); ok && v.Log != nil {
+		v.Log.Warn("sign-ins with an OpenID Connect issuer fail, because it is in a private network or in one of this machine's networks; "+
+			"if you trust the issuer, add its address to --issuer-reach on every server (earlier releases did not require this)",
+			"issuer", issuer, "host", refused.Host, "address", refused.Address)
 	}
-	if ip := at.Addr().Unmap(); ip.IsLinkLocalUnicast() || ip.IsMulticast() || ip.IsUnspecified() {
-		return fmt.Errorf("%s is no address of an issuer", ip)
-	}
-	return nil
 }
 
 // known checks a server's certificates: by the machine's authorities, or by one of the chain that has a thumbprint.

@@ -1,15 +1,50 @@
 package issuer
 
-import "testing"
+import (
+	"bytes"
+	"crypto/sha1"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
+	"strings"
+	"sync/atomic"
+	"testing"
+)
 
-// Addresses that are a machine's own neighbourhood, such as metadata services, are refused before anything is sent.
-func TestReachable(t *testing.T) {
-	for address, want := range map[string]bool{
-		"192.168.1.5:443": true, "127.0.0.1:8443": true, "[2001:db8::1]:443": true,
-		"169.254.169.254:443": false, "[::ffff:169.254.169.254]:443": false, "[fe80::1%eth0]:443": false, "0.0.0.0:443": false, "224.0.0.1:443": false,
-	} {
-		if err := reachable(address); (err == nil) != want {
-			t.Errorf("%s: %v", address, err)
+// Neither an issuer's URL nor the URL of its keys leads to an address that the operator has not allowed.
+func TestIssuersOutsideTheReachAreRefused(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.2:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var reached atomic.Bool
+	inner := &httptest.Server{Listener: l, Config: &http.Server{ConnState: func(net.Conn, http.ConnState) { reached.Store(true) }}}
+	inner.StartTLS()
+	defer inner.Close()
+	allowed := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, `{"issuer": "https://%s", "jwks_uri": %q}`, r.Host, inner.URL)
+	}))
+	defer allowed.Close()
+	thumbprints := []string{fmt.Sprintf("%x", sha1.Sum(allowed.Certificate().Raw))}
+
+	for _, issuer := range []string{inner.URL, allowed.URL} {
+		var log bytes.Buffer
+		v := &Verifier{Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
+		for range 2 {
+			_, err := v.SignInAt(t.Context(), issuer, thumbprints)
+			if !errors.Is(err, ErrUnreachable) || !strings.Contains(err.Error(), "ask the operator to allow it with --issuer-reach") {
+				t.Errorf("%s: %v", issuer, err)
+			}
 		}
+		if strings.Count(log.String(), "--issuer-reach") != 1 || !strings.Contains(log.String(), "address=127.0.0.2") {
+			t.Errorf("%s: want one log line with the flag and the address, got %q", issuer, &log)
+		}
+	}
+	if reached.Load() {
+		t.Error("the server that is not allowed was reached")
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
+	"net/netip"
 	"net/url"
 	"strings"
 	"sync"
@@ -59,7 +61,10 @@ const (
 
 // Verifier has the keys of issuers.
 type Verifier struct {
-	Now func() time.Time // nil is time.Now
+	// Reach lists the networks that issuers may be in besides the internet (--issuer-reach).
+	Reach []netip.Prefix
+	Log   *slog.Logger     // may be nil
+	Now   func() time.Time // nil is time.Now
 
 	mu   sync.Mutex
 	kept map[string]*keys
@@ -171,12 +176,13 @@ func (v *Verifier) keysOf(ctx context.Context, issuer string, thumbprints []stri
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
-		set, signIn, err := fetch(ctx, issuer, thumbprints)
+		set, signIn, err := v.fetch(ctx, issuer, thumbprints)
 		<-v.busy
 		if ctx.Err() != nil {
 			return nil, ctx.Err() // the caller's time was over: that says nothing of the issuer
 		}
 		k.at, k.err = v.now(), err
+		v.logRefusal(issuer, err)
 		if err == nil {
 			k.set, k.signIn = *set, signIn
 		}
@@ -217,10 +223,10 @@ func (v *Verifier) SignInAt(ctx context.Context, issuer string, thumbprints []st
 }
 
 // fetch asks an issuer where its keys are and where people sign in, and then for the keys.
-func fetch(ctx context.Context, issuer string, thumbprints []string) (*jose.JSONWebKeySet, string, error) {
+func (v *Verifier) fetch(ctx context.Context, issuer string, thumbprints []string) (*jose.JSONWebKeySet, string, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTime)
 	defer cancel()
-	c := client(thumbprints)
+	c := v.client(thumbprints)
 	defer c.CloseIdleConnections()
 	var about struct {
 		Issuer string `json:"issuer"`
