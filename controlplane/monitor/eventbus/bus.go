@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"strings"
 	"sync"
 	"time"
 
@@ -193,12 +192,12 @@ func send(tx *store.Tx, r *model.EventRule, e *model.Event) error {
 		if store.Deliveries.Count(tx, "account", r.Account) >= maxUnsent {
 			return nil
 		}
-		if strings.HasPrefix(t.ARN, topicARN) {
-			text, err := shape(r, &t, JSON(e))
+		if topic, ok := parseTopic(t.ARN); ok {
+			text, err := targetInput(r, &t, JSON(e))
 			if err != nil {
 				continue // as for other targets: another try would fail as well
 			}
-			owner := model.Owned{Account: r.Account, Region: strings.Split(t.ARN, ":")[3]}
+			owner := model.Owned{Account: r.Account, Region: topic.Region}
 			if _, err := Publish(tx, owner, Message{TopicARN: t.ARN, Message: string(text)}, nil); err != nil && !errors.Is(err, ErrNoTopic) {
 				return err
 			}

@@ -39,7 +39,7 @@ func (d *DB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error)
 		if err := fn(tx); err != nil {
 			return err
 		}
-		all = happened(tx)
+		all = changeEvents(tx)
 		return Keep(tx, all...)
 	})
 	if err == nil && len(all) > 0 {

@@ -167,6 +167,8 @@ func TestTargets(t *testing.T) {
 	for arn, fine := range map[string]bool{
 		"https://example.org/x": true, webhookARN + "https://example.org/x": true, "ftp://example.org": false, "https://a:b@example.org": false, "https:///x": false,
 		fileARN + "x": false, fileARN + "../x": false, commandARN + "sh": false, "arn:aws:sns:::x": false,
+		"arn:aws:sns:us-east-1:111111111111:t": true, "arn:aws:sns:us-east-1:222222222222:t": false,
+		"arn:aws:sns:us-east-1:111111111111:t:subscription": false, "arn:aws:sns:us-east-1:111111111111:": false, "arn:aws:sns:": false,
 	} {
 		if err := targets.Check("111111111111", arn); (err == nil) != fine {
 			t.Errorf("%s: %v", arn, err)

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/internet"
 )
 
@@ -43,11 +44,14 @@ type Targets struct {
 	files  sync.Mutex
 }
 
-const (
-	commandARN = "arn:aws:mica:::command/"
-	fileARN    = "arn:aws:mica:::file/"
-	webhookARN = "arn:aws:mica:::webhook/"
+// The ARN of one of Mica's own targets is one of these prefixes, followed by a name or a URL.
+var (
+	commandARN = arn.Of("mica", "", "", "command/")
+	fileARN    = arn.Of("mica", "", "", "file/")
+	webhookARN = arn.Of("mica", "", "", "webhook/")
+)
 
+const (
 	// patience is how long a target may take.
 	patience = 20 * time.Second
 	// maxFile is how large a file of events grows before it takes the place of the one before.
@@ -57,31 +61,31 @@ const (
 var fileName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
 // Check reports why an account cannot have a target; nil says that it can.
-func (t *Targets) Check(account, arn string) error {
-	if name, ok := strings.CutPrefix(arn, commandARN); ok {
+func (t *Targets) Check(account, target string) error {
+	if name, ok := strings.CutPrefix(target, commandARN); ok {
 		if t.Commands[name] == "" || account != t.Operator {
 			return fmt.Errorf("there is no command %q for this account: the operator lists them with --event-command NAME=PROGRAM", name)
 		}
 		return nil
 	}
-	if name, ok := strings.CutPrefix(arn, fileARN); ok {
+	if name, ok := strings.CutPrefix(target, fileARN); ok {
 		if !fileName.MatchString(name) || account != t.Operator {
 			return fmt.Errorf("%q is no file for this account: the operator's account alone has files, whose names are letters, digits, dots, underscores and hyphens", name)
 		}
 		return nil
 	}
-	if parts := strings.Split(arn, ":"); len(parts) == 6 && strings.HasPrefix(arn, topicARN) {
-		if !IsTopicOf(model.Owned{Account: account, Region: parts[3]}, arn) {
+	if topic, ok := parseTopic(target); ok {
+		if !IsTopicOf(model.Owned{Account: account, Region: topic.Region}, target) {
 			return errors.New("a topic must be the account's own")
 		}
 		return nil
 	}
-	return CheckWebhook(arn)
+	return CheckWebhook(target)
 }
 
 // CheckWebhook reports why a text is neither a webhook's URL nor its ARN.
-func CheckWebhook(arn string) error {
-	_, err := webhook(arn)
+func CheckWebhook(target string) error {
+	_, err := webhook(target)
 	return err
 }
 
@@ -92,8 +96,8 @@ func (t *Targets) Post(ctx context.Context, webhook string, document []byte) err
 	return t.post(ctx, &model.EventTarget{ARN: webhook}, document)
 }
 
-func webhook(arn string) (*url.URL, error) {
-	u, err := url.Parse(strings.TrimPrefix(arn, webhookARN))
+func webhook(target string) (*url.URL, error) {
+	u, err := url.Parse(strings.TrimPrefix(target, webhookARN))
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil {
 		return nil, errors.New("a target is a URL (https://HOST/PATH, or " + webhookARN + "https://HOST/PATH), " + commandARN + "NAME or " + fileARN + "NAME")
 	}
@@ -107,7 +111,7 @@ func (t *Targets) Send(ctx context.Context, r *model.EventRule, to *model.EventT
 	if err := t.Check(r.Account, to.ARN); err != nil {
 		return final(err)
 	}
-	body, err := shape(r, to, event)
+	body, err := targetInput(r, to, event)
 	if err != nil {
 		return final(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 )
 
@@ -32,7 +33,6 @@ type Attribute struct{ Type, Value string }
 const (
 	notification = "Notification"
 	confirmation = "SubscriptionConfirmation"
-	topicARN     = "arn:aws:sns:"
 )
 
 // Errors of Publish, after which nothing was written.
@@ -42,9 +42,15 @@ var (
 )
 
 // IsTopicOf reports whether an ARN has the form of one of an account's topics in a region.
-func IsTopicOf(owner model.Owned, arn string) bool {
-	name, ok := strings.CutPrefix(arn, topicARN+owner.Region+":"+owner.Account+":")
-	return ok && name != "" && len(name) <= 256 && !strings.Contains(name, ":")
+func IsTopicOf(owner model.Owned, text string) bool {
+	a, ok := parseTopic(text)
+	return ok && a.Region == owner.Region && a.Account == owner.Account && len(a.Resource) <= 256 && !strings.Contains(a.Resource, ":")
+}
+
+// parseTopic parses an ARN, and reports whether it is an ARN of SNS.
+func parseTopic(text string) (arn.ARN, bool) {
+	a, ok := arn.Parse(text)
+	return a, ok && a.Service == "sns"
 }
 
 // Publish has the confirmed subscriptions of one of the owner's topics get a message, and returns its id. texts has what

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// shape is what a target gets of an event.
-func shape(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
+// targetInput returns what a target receives for an event: a constant, a part of the event, a filled template, or the whole event.
+func targetInput(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
 	switch {
 	case t.Input != "":
 		return []byte(t.Input), nil

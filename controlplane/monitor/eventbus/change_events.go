@@ -6,11 +6,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 )
 
-// happened returns the events of a transaction: what EC2 says of instances, volumes and snapshots
+// changeEvents returns the events of a transaction: what EC2 says of instances, volumes and snapshots
 // (EC2 user guide, "Automate Amazon EC2 using EventBridge"; EBS user guide, "EventBridge for EBS"), and CloudWatch of alarms.
-func happened(tx *store.Tx) (out []*model.Event) {
+func changeEvents(tx *store.Tx) (out []*model.Event) {
 	was := map[string]*model.Instance{} // by id, as they were before; nil for new ones
 	boots := map[string]*model.Boot{}
 	for _, c := range tx.Changes() {
@@ -91,18 +92,21 @@ func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
 	if before == nil || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
 		return nil
 	}
-	arn := "arn:aws:ec2::" + after.Region + ":snapshot/" + after.ID
+	// EBS documents these events with the region in the place of the account.
+	name := func(resource string) string { return arn.Of("ec2", "", after.Region, resource) }
+	snapshot := name("snapshot/" + after.ID)
 	detail := map[string]string{
-		"event": "createSnapshot", "result": "succeeded", "cause": "", "request-id": "", "snapshot_id": arn, "source": "arn:aws:ec2::" + after.Region + ":volume/" + after.Volume,
+		"event": "createSnapshot", "result": "succeeded", "cause": "", "request-id": "",
+		"snapshot_id": snapshot, "source": name("volume/" + after.Volume),
 		"startTime": after.Created.UTC().Format(time.RFC3339), "endTime": at.UTC().Format(time.RFC3339),
 	}
 	if after.Copied {
-		detail["event"], detail["source"] = "copySnapshot", "arn:aws:ec2::"+after.Region+":snapshot/"+after.Parent
+		detail["event"], detail["source"] = "copySnapshot", name("snapshot/"+after.Parent)
 	}
 	if after.State == model.SnapshotError {
 		detail["result"], detail["cause"] = "failed", after.Message
 	}
-	return []*model.Event{New(after.Owned, at, "aws.ec2", "EBS Snapshot Notification", []string{arn}, detail)}
+	return []*model.Event{New(after.Owned, at, "aws.ec2", "EBS Snapshot Notification", []string{snapshot}, detail)}
 }
 
 func ofSpot(now time.Time, before, i *model.Instance) (out []*model.Event) {
