@@ -1,0 +1,201 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+
+	sd "github.com/coreos/go-systemd/v22/daemon"
+	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/hostagent/serverlink"
+	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+// RunAgent runs `mica agent` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
+func RunAgent(ctx context.Context, flags *pflag.FlagSet) error {
+	cfg, err := Load(flags)
+	if err != nil {
+		return err
+	}
+	if err := cfg.makeDirs(); err != nil {
+		return err
+	}
+	log, err := logTo(cfg)
+	if err != nil {
+		return err
+	}
+	lock, err := cfg.lockHost(ctx) // before a second host joins from here, too
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	up, err := serverlink.Open(cfg.agentDir(), log)
+	switch {
+	case err != nil:
+	case up == nil || cfg.joinsAnother(up):
+		up, err = joinHost(ctx, cfg, log, hostIDFile)
+	case cfg.Token != "" && up.WasRemoved(ctx):
+		up = joinAsNewHost(ctx, cfg, log, up)
+	}
+	if err == nil {
+		err = cfg.keepHostID(up.ID())
+	}
+	if err != nil {
+		return err
+	}
+	if cfg, err = Load(flags); err != nil { // with what the servers told
+		return err
+	}
+	cfg.hostOnly = true
+	if zone, _ := flags.GetString("zone"); zone != "" {
+		cfg.HostZone = zone
+	}
+	if err := cfg.Check(); err != nil {
+		return err
+	}
+	return serveHost(ctx, cfg, log, up)
+}
+
+// joinsAnother reports whether the token that was given is of another cluster than the
+// host is in: one that was restored from a backup has a new authority.
+func (c *Config) joinsAnother(up *serverlink.Link) bool {
+	token, addresses, err := c.joining()
+	if err == nil {
+		up.Seed(addresses)
+	}
+	return err == nil && !up.Knows(token.Digest)
+}
+
+// The files of the agent's folder with this host's id, and with the one that it asks for after
+// it was removed under the first.
+const (
+	hostIDFile = "host-id"
+	nextIDFile = "next-host-id"
+)
+
+// keepHostID writes down which host this is: the certificate says so, and may have come just
+// before a crash.
+func (c *Config) keepHostID(id string) error {
+	if err := os.Remove(filepath.Join(c.agentDir(), nextIDFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if have, err := hostID(c.DataDir); err != nil || have == id {
+		return err
+	}
+	return atomicfile.Write(filepath.Join(c.agentDir(), hostIDFile), []byte(id+"\n"), 0o600)
+}
+
+// isNewHost reports whether this machine has nothing by which it would be a certain host. One
+// that has assignments and no id lost that, and may be given it again.
+func (c *Config) isNewHost() bool {
+	has := func(name string) bool { return exists(filepath.Join(c.agentDir(), name)) }
+	return !has("member.pem") && !(has(hostIDFile) && has("assignments"))
+}
+
+// joinAsNewHost makes a host that was removed a new one, if the token that it was given is good. If
+// not, which may be the token that it joined with at first, the agent runs as before: guests
+// need it.
+func joinAsNewHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) *serverlink.Link {
+	next, err := joinHost(ctx, cfg, log, nextIDFile)
+	if err != nil {
+		log.Error("this host was removed from the cluster, and the token that was given does not let it join again", "host_id", up.ID(), "err", err)
+		return up
+	}
+	log.Info("this host was removed from the cluster, and has joined again as a new one", "host_id", next.ID(), "was", up.ID())
+	return next
+}
+
+// joinHost makes this machine a host of the cluster that cfg.Join names, with the id that is in
+// a file of the agent's folder.
+func joinHost(ctx context.Context, cfg *Config, log *slog.Logger, idFile string) (*serverlink.Link, error) {
+	if len(cfg.Join) == 0 {
+		return nil, fmt.Errorf("%s has no host yet: --join with --token joins a cluster", cfg.DataDir)
+	}
+	token, addresses, err := cfg.joining()
+	if err != nil {
+		return nil, err
+	}
+	request := join.Request{Name: cfg.HostName, Version: Version, New: cfg.isNewHost()}
+	if request.ID, err = keptID(filepath.Join(cfg.agentDir(), idFile), ids.Host); err != nil {
+		return nil, err
+	}
+	if cfg.Hypervisor != "sim" { // simulated hosts are called by their ids
+		if request.Name, err = cfg.hostName(); err != nil {
+			return nil, err
+		}
+	}
+	if err := cfg.follow(); err != nil { // the operator says which cluster this host is in
+		return nil, err
+	}
+	link, err := serverlink.Join(ctx, cfg.agentDir(), addresses, token, request, log)
+	if err != nil {
+		return nil, err
+	}
+	return link, atomicfile.Write(cfg.settingsFile(), link.Settings(), 0o600)
+}
+
+// hostKeys are a host's own, for what is secret in its files: servers share theirs, and a host has none of them.
+func (c *Config) hostKeys() (*seal.Keyring, error) {
+	keys, err := seal.Load(strings.TrimSuffix(c.KeyPath(), ".key") + ".host.key")
+	if err == nil && len(keys.Names()) == 0 {
+		_, err = keys.Make()
+	}
+	return keys, err
+}
+
+// serveHost runs this host until ctx ends.
+func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) error {
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	if cfg.Underlay == "" {
+		source, err := up.Source()
+		if err != nil {
+			return err
+		}
+		if !source.IsLoopback() { // else the servers are on this machine, and no way to another host is known
+			cfg.Underlay = source.String()
+		}
+	}
+	keys, err := cfg.hostKeys()
+	if err != nil {
+		return err
+	}
+	metrics := newRegistry()
+	if cfg.ListenMetrics != "" {
+		stop, err := serveMetrics(cfg.ListenMetrics, metrics)
+		if err != nil {
+			return err
+		}
+		defer stop()
+	}
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: up.Found, accept: up.Accept, removed: up.Removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
+		return up.Get(ctx, pathImages+digest)
+	}})
+	if err != nil {
+		return err
+	}
+	defer h.stop()
+	linked, bg := newGroup(ctx)
+	bg.wg.Go(func() { up.Run(linked) })
+	defer bg.stop()
+	orderRunningUnits(ctx, log)
+	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
+	<-ctx.Done()
+	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
+	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
+		return cause
+	}
+	log.Info("mica agent is going down; guests keep running")
+	return nil
+}

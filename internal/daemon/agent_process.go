@@ -1,0 +1,311 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/netip"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
+	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/hostagent/serverlink"
+	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// agentProcess are the agents of this process: one, or the simulated ones.
+type agentProcess struct {
+	agents []*agent.Agent
+	images *imagestore.Store
+	bg     *group
+	close  func()
+}
+
+// serverConn is how the hosts of this process reach their servers.
+type serverConn struct {
+	id      string          // of the host; empty: its own, never joined
+	servers func() []string // nil: the one of this process
+	dial    func(server string) (*grpc.ClientConn, error)
+	found   func(*agentpb.Servers)
+	accept  func(pki.Identity) error // refuses members that were removed
+	removed func(error) string
+	fetch   func(ctx context.Context, digest string) (io.ReadCloser, error)
+	metrics prometheus.Registerer
+	// signer makes hosts of this process members, for when another server than its own leads;
+	// nil without others.
+	signer *hostSigner
+	keys   *seal.Keyring // of what is secret in the agent's files
+	// member is the host's certificate, if it has one from the start.
+	member *pki.Member
+}
+
+// clusterDialer returns how a host of `mica up` dials: its own server by the socket, and the
+// one that leads by its port.
+func (l *serverConn) clusterDialer(ctx context.Context, bg *group, cfg *Config, c *agent.Config) (func(string) (*grpc.ClientConn, error), error) {
+	member, err := l.signer.member(filepath.Join(c.DataDir, "agent"), c.HostID)
+	if err != nil {
+		return nil, err
+	}
+	cfg.peers(c, member, l.signer.cluster.Admit)
+	bg.wg.Go(func() { l.signer.keep(ctx, member) })
+	return func(server string) (*grpc.ClientConn, error) {
+		if server == "" {
+			return l.dial(server)
+		}
+		return serverlink.DialAs(member, server, l.signer.cluster.Accept)
+	}, nil
+}
+
+// startAgents runs the hosts of `mica up`, next to their server.
+func startAgents(ctx context.Context, cfg *Config, log *slog.Logger, s *serverProcess) (*agentProcess, error) {
+	if cfg.Underlay == "" && cfg.ClusterListen != "" {
+		address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+		if err != nil {
+			return nil, err
+		}
+		if at, err := netip.ParseAddrPort(address); err == nil && at.Addr().Is4() && !at.Addr().IsLoopback() {
+			cfg.Underlay = at.Addr().String()
+		}
+	}
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), dial: func(string) (*grpc.ClientConn, error) {
+		return grpc.NewClient("unix:"+cfg.agentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20), grpc.MaxCallSendMsgSize(64<<20)))
+	}})
+	if err == nil {
+		s.keepImages(h.images)
+	}
+	return h, err
+}
+
+func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) (*agentProcess, error) {
+	h := &agentProcess{close: func() {}}
+	var err error
+	if h.images, err = openImages(cfg); err != nil {
+		return nil, err
+	}
+	configs, err := h.configs(ctx, cfg, log, l)
+	if err != nil {
+		return nil, errors.Join(err, h.images.Close())
+	}
+	ctx, h.bg = newGroup(ctx)
+	for _, c := range configs {
+		if l.signer != nil {
+			if c.Dial, err = l.clusterDialer(ctx, h.bg, cfg, &c); err != nil {
+				h.bg.stop()
+				return nil, errors.Join(err, h.images.Close())
+			}
+		} else if l.member != nil {
+			cfg.peers(&c, l.member, l.accept)
+		}
+		a, err := agent.New(c)
+		if err != nil {
+			h.bg.stop()
+			return nil, errors.Join(err, h.images.Close())
+		}
+		h.agents = append(h.agents, a)
+	}
+	for _, a := range h.agents {
+		h.bg.wg.Go(func() { a.Run(ctx) })
+	}
+	if l.member != nil && cfg.StorageName == "" && h.images != nil {
+		h.bg.wg.Go(func() { sweepCopies(ctx, h.images, log) })
+	}
+	return h, nil
+}
+
+// stop ends the agents; what runs on the host goes on.
+func (h *agentProcess) stop() {
+	h.bg.stop()
+	h.close()
+	_ = h.images.Close()
+}
+
+// configs describes this host, or the simulated ones.
+func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn) ([]agent.Config, error) {
+	name, err := cfg.hostName()
+	if err != nil {
+		return nil, err
+	}
+	underlay, mtu, err := cfg.underlay()
+	if err != nil {
+		return nil, err
+	}
+	base := agent.Config{
+		Name: name, Arch: Arch(), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
+		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
+		Settings: hostnet.Settings{
+			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
+			TunnelPort: cfg.TunnelPort, StorageDir: cfg.StorageDir,
+		},
+		Zone: cfg.HostZone, Region: cfg.HostZone[:len(cfg.HostZone)-1], Keys: l.keys,
+	}
+	if cfg.Hypervisor == "sim" {
+		return simulated(base, cfg)
+	}
+	if base.HostID == "" {
+		if base.HostID, err = hostID(cfg.DataDir); err != nil {
+			return nil, err
+		}
+	}
+	base.VCPUs = runtime.NumCPU()
+	if base.MemoryMiB, err = hostMemory(); err != nil {
+		return nil, err
+	}
+	var host hypervisor.Host
+	if base.Accel, host, err = guestHost(ctx, cfg, log); err != nil {
+		return nil, err
+	}
+	base.CPU = host.CPU
+	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
+		return nil, err
+	}
+	if base.Storage = cfg.StorageName; base.Storage != "" {
+		base.Guardian = guardianFolder(cfg.RunDir)
+		base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
+	}
+	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
+		return nil, fmt.Errorf("ceph-pool: %w", err)
+	}
+	driver := openDriver(cfg, log, host)
+	h.close = driver.Close
+	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
+	base.GuestMetrics = cfg.GuestMetrics
+	base.Diagnose = func(ctx context.Context) []doctor.Check {
+		running := doctorConfig(cfg)
+		running.Listen = nil // who runs has its ports
+		return doctor.Run(ctx, running)
+	}
+	return []agent.Config{base}, nil
+}
+
+// openImages opens the store of images and volumes, which may be shared with other hosts.
+func openImages(cfg *Config) (*imagestore.Store, error) {
+	if cfg.StorageName == "" {
+		return imagestore.Open(cfg.StorageDir)
+	}
+	id, err := hostID(cfg.DataDir)
+	if err != nil {
+		return nil, err
+	}
+	return imagestore.OpenShared(cfg.StorageDir, id)
+}
+
+// guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
+func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
+	host := hypervisor.Host{Nested: cfg.Nested}
+	if cfg.Emulator != "" {
+		path, err := exec.LookPath(cfg.Emulator)
+		if err == nil {
+			host.Emulator, err = filepath.Abs(path) // libvirtd has another PATH and working directory
+		}
+		if err != nil {
+			return "", host, fmt.Errorf("emulator: %w; give the path of a QEMU program, or leave the setting out", err)
+		}
+	}
+	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, accel.Mode(cfg.Accel))
+	if err != nil {
+		return "", host, fmt.Errorf("acceleration: %w", err)
+	}
+	level := slog.LevelInfo
+	switch emulated := result.Accel == accel.TCG && cfg.Accel != string(accel.TCG); {
+	case emulated && result.Degraded:
+		level = slog.LevelError
+	case emulated || result.Degraded:
+		level = slog.LevelWarn
+	}
+	log.Log(ctx, level, "acceleration measured", "accel", result.Accel, "reason", result.Reason)
+	if result.Accel == accel.KVM {
+		host.CPU = hostCPU() // guests see it unchanged
+	}
+	return hypervisor.Accel(result.Accel), host, doctor.RecordNested(cfg.DataDir, cfg.Nested)
+}
+
+// openDriver connects to libvirt when it is first needed.
+func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host) *libvirt.Driver {
+	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host}
+	if cfg.LibvirtURI != "" {
+		opt.Sockets = []string{cfg.LibvirtURI}
+	}
+	return libvirt.Open(opt)
+}
+
+// simulated describes hosts that exist in this process alone, spread over all zones.
+func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
+	memory, err := ParseSize(cfg.SimMemory)
+	if err != nil {
+		return nil, fmt.Errorf("sim-memory: %w", err)
+	}
+	if base.HostID != "" && cfg.SimHosts != 1 {
+		return nil, errors.New("sim-hosts: an agent is one host of its cluster")
+	}
+	if cfg.SimHosts < 1 || cfg.SimVCPUs < 1 {
+		return nil, errors.New("sim-hosts and sim-vcpus: at least 1 is wanted")
+	}
+	var zones []string
+	for _, r := range cfg.regions {
+		zones = append(zones, r.Zones...)
+	}
+	var out []agent.Config
+	for n := range cfg.SimHosts {
+		c := base
+		c.Name = fmt.Sprintf("sim-%03d", n+1)
+		c.DataDir = filepath.Join(cfg.DataDir, "sim", c.Name)
+		c.RunDir = filepath.Join(cfg.RunDir, "sim", c.Name)
+		c.Zone = zones[n%len(zones)]
+		c.Region = c.Zone[:len(c.Zone)-1]
+		c.VCPUs, c.MemoryMiB, c.Accel = cfg.SimVCPUs, memory, "sim"
+		c.Resync = 10 * time.Minute // nobody but their agent touches simulated guests
+		c.Alone = true
+		if c.HostID != "" {
+			c.Name = cmp.Or(cfg.HostName, "sim-"+c.HostID[len(c.HostID)-6:])
+			c.Zone, c.Region = base.Zone, base.Region
+		} else if c.HostID, err = hostID(c.DataDir); err != nil {
+			return nil, err
+		}
+		if c.Disk, err = simdisk.OpenHost(c.DataDir); err != nil {
+			return nil, err
+		}
+		h, err := sim.New(sim.Options{Disk: c.Disk})
+		if err != nil {
+			return nil, err
+		}
+		c.Hypervisor = h
+		out = append(out, c)
+	}
+	return out, nil
+}
+
+// hostID returns the id that this host has for as long as its data directory lives.
+func hostID(dir string) (string, error) {
+	return keptID(filepath.Join(dir, "agent", hostIDFile), ids.Host)
+}
+
+// hostName returns what people call this host.
+func (c *Config) hostName() (string, error) {
+	if c.HostName != "" {
+		return c.HostName, nil
+	}
+	return os.Hostname()
+}

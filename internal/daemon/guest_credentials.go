@@ -1,0 +1,53 @@
+package daemon
+
+import (
+	"encoding/base64"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/sts"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// guestRole gives out the credentials of an instance's role as hosts take them.
+func guestRole(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error) {
+	g, err := sts.ForGuest(tx, i)
+	if err != nil {
+		return nil, err
+	}
+	out := &agentpb.RoleCredentials{Role: g.Role}
+	if t := g.Temporary; t != nil {
+		out.AccessKey, out.Secret, out.Token = t.AccessKey, t.Secret, t.Token
+		out.IssuedUnix, out.EndsUnix = g.Session.Issued.Unix(), g.Session.Ends.Unix()
+	}
+	return out, nil
+}
+
+// sentKeys gives out the SSH keys that were sent to an instance as hosts take them.
+func sentKeys(s *instanceconnect.Signer) func(store.Reader, *model.Instance) (*agentpb.ConnectKeysReply, error) {
+	return func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error) {
+		g, err := s.ForGuest(r, i, time.Now())
+		if err != nil {
+			return nil, err
+		}
+		out := &agentpb.ConnectKeysReply{Keys: g.Keys, Chain: string(g.Chain), Staples: map[string]string{}}
+		for print, staple := range g.Staples {
+			out.Staples[print] = base64.StdEncoding.EncodeToString(staple)
+		}
+		return out, nil
+	}
+}
+
+// keysUsed writes down which keys and roles were used.
+func keysUsed(tx *store.Tx, all []server.Use) error {
+	for _, u := range all {
+		if err := iam.Used(tx, u.Who, u.At); err != nil {
+			return err
+		}
+	}
+	return nil
+}

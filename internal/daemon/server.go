@@ -1,0 +1,96 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+
+	sd "github.com/coreos/go-systemd/v22/daemon"
+	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// RunServer runs `mica server` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
+func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
+	cfg, err := Load(flags)
+	if err != nil {
+		return err
+	}
+	if err := cfg.makeDirs(); err != nil {
+		return err
+	}
+	if cfg, err = becomeServer(ctx, flags, cfg); err != nil {
+		return err
+	}
+	cfg.serverOnly = true
+	if err := cfg.Check(); err != nil {
+		return err
+	}
+	log, err := logTo(cfg)
+	if err != nil {
+		return err
+	}
+	return serveAlone(ctx, cfg, log)
+}
+
+// becomeServer joins, if that was not done before, and reads the settings that come with
+// it.
+func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Config, error) {
+	if cfg.ClusterListen == "" {
+		return nil, errors.New("cluster-listen: a server needs an address for the others; `mica up` does without")
+	}
+	member, err := pki.OpenMember(cfg.PKIDir())
+	if err != nil {
+		return nil, err
+	}
+	if _, err := os.Stat(cfg.raftDir()); member != nil || err == nil || cfg.Bootstrap {
+		if cfg.Bootstrap && member == nil && len(cfg.Join) > 0 {
+			return nil, errors.New("--bootstrap begins a cluster and --join joins one: choose")
+		}
+		return cfg, nil
+	} else if !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	if len(cfg.Join) == 0 {
+		return nil, fmt.Errorf("%s has no server yet: --bootstrap begins a cluster, --join with --token joins one", cfg.DataDir)
+	}
+	if err := joinServer(ctx, cfg); err != nil {
+		return nil, err
+	}
+	return Load(flags)
+}
+
+// serveAlone runs a server without a host until ctx ends.
+func serveAlone(ctx context.Context, cfg *Config, log *slog.Logger) error {
+	collectLess()
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	images, err := imagestore.Open(cfg.DataDir)
+	if err != nil {
+		return err
+	}
+	defer images.Close()
+	s, err := startServer(ctx, fail, cfg, log)
+	if err != nil {
+		return err
+	}
+	defer s.stop()
+	s.keepImages(images)
+	if err := s.serve(ctx); err != nil {
+		return err
+	}
+	log.Info("mica server is up", "server_id", s.id, "https", cfg.Listen, "http", cfg.ListenHTTP, "cluster", cfg.ClusterListen, "data_dir", cfg.DataDir)
+	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
+	<-ctx.Done()
+	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
+	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
+		return cause
+	}
+	log.Info("mica server is going down; guests keep running")
+	return nil
+}

@@ -1,0 +1,264 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/assembly"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+// serverProcess is a running server: all of `mica server`, and the control plane of `mica up`.
+type serverProcess struct {
+	cfg       *Config
+	log       *slog.Logger
+	fail      context.CancelCauseFunc
+	node      *consensus.Node
+	dispatch  *dispatch.Server
+	agents    *grpc.Server
+	front     *server.Server
+	registry  *wire.Registry[*action.Call]
+	admin     *server.Admin
+	operator  *adminapi.API
+	metrics   *prometheus.Registry
+	ca        *pki.Authority
+	bg        *group
+	fronts    *group
+	listeners []net.Listener     // of the API, HTTPS last
+	visitors  *dispatch.Visitors // where guests reach the API
+	cluster   *cluster.Cluster   // nil for a server that takes no others
+	mark      *cluster.LogMark
+	id        string
+	since     time.Time    // cluster.UsedSince of the data folder
+	caughtUp  atomic.Bool  // with what was committed before this server started
+	network   *grpc.Server // for agents of other hosts
+	keys      *seal.Keyring
+	sealer    *cluster.Sealer
+	images    *imagestore.Store
+	journal   *trail.Journal
+	bus       *eventbus.DB // the node, with the events of its updates
+	copying   *group       // and deletes images; nil for a server without any
+
+	// imagesReady is images, for the loops that start before it is set.
+	imagesReady atomic.Pointer[imagestore.Store]
+
+	leading struct {
+		sync.Mutex
+		moved, turned, both <-chan struct{}
+	}
+}
+
+// startServer opens the state and starts what works on it. The API is served later,
+// when the hosts are there.
+func startServer(ctx context.Context, fail context.CancelCauseFunc, cfg *Config, log *slog.Logger) (*serverProcess, error) {
+	s := &serverProcess{cfg: cfg, log: log, fail: fail, metrics: newRegistry(), visitors: dispatch.NewVisitors()}
+	if err := s.listen(); err != nil {
+		return nil, err
+	}
+	err := cfg.noteRestoreStarted(log)
+	if err == nil {
+		err = cfg.keepDefaults()
+	}
+	if err == nil {
+		err = s.openNode(ctx)
+	}
+	if err != nil {
+		s.closeListeners()
+		return nil, err
+	}
+	if err := s.assemble(ctx); err != nil {
+		s.closeListeners()
+		return nil, errors.Join(err, s.node.Close())
+	}
+	return s, nil
+}
+
+// assemble connects the subsystems and starts the loops and the agents' service.
+func (s *serverProcess) assemble(ctx context.Context) error {
+	cfg := s.cfg
+	types, err := instanceTypes(cfg.TypesFile)
+	if err != nil {
+		return err
+	}
+	id, secret, err := cfg.rootKey()
+	if err != nil {
+		return err
+	}
+	s.dispatch = s.newDispatch()
+	s.journal = s.newJournal()
+	targets := s.newTargets()
+	stores, err := s.openTelemetry(targets)
+	if err != nil {
+		return err
+	}
+	s.dispatch.Lines = stores.lines.Write
+	if cfg.GuestMetrics {
+		s.dispatch.Metrics = stores.samples
+	}
+	parts, err := assembly.New(assembly.Config{
+		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
+		Callers: server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
+		Services: services.Config{
+			Env: kit.Env{
+				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil,
+				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
+			},
+			EC2: ec2.Deps{
+				Regions: s.regions(), Types: types, PublicPool: cfg.pool, Placement: cfg.policy(), Quotas: cfg.quotas,
+				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
+				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach,
+			},
+			Logs: stores.lines,
+		},
+		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
+	})
+	if err != nil {
+		return err
+	}
+	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Services.Registry
+	s.admin = server.NewAdmin(s.log)
+	s.operator = s.newOperator(types, id, secret)
+	s.operator.Register(s.admin.HandleFunc)
+	return s.startLoops(ctx, parts, stores, id)
+}
+
+// newDispatch builds the service that hosts connect to.
+func (s *serverProcess) newDispatch() *dispatch.Server {
+	d := &dispatch.Server{
+		Name: s.id, Lease: s.cfg.HostLease, Keys: s.keys, Visitors: s.visitors, Authorities: s.ca.Trusted,
+		Role: guestRole, SentKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
+	}
+	s.metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
+		Name: "mica_dispatch_differences_total", Help: "Hosts that were sent something else than the state says: a mistake in the program.",
+	}, func() float64 { return float64(d.Differences()) }))
+	return d
+}
+
+// startLoops starts the agents' service and the background work, which run until stop is called.
+func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, stores telemetryStores, rootKey string) error {
+	cfg := s.cfg
+	if err := s.serveNames(ctx); err != nil {
+		return err
+	}
+	l, err := server.Listen(cfg.agentSocket())
+	if err != nil {
+		return err
+	}
+	s.agents = s.dispatch.NewServer()
+	c, bg := newGroup(ctx)
+	s.bg = bg
+	s.joinCluster(c)
+	s.keepCalls(c, stores.lines)
+	if remote := stores.samples.Remote; remote != nil {
+		bg.wg.Go(func() { remote.Run(c) })
+	}
+	s.mirror(c, "/v1/peer/metrics", &stores.samples.Mirror)
+	s.mirror(c, "/v1/peer/log-events", &stores.logEvents.Mirror)
+	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
+	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
+	bg.wg.Go(func() { parts.Lead(c) })
+	bg.wg.Go(func() {
+		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {
+			s.log.Error("cannot write down what log this server has", "err", err)
+		}
+	})
+	bg.wg.Go(func() { s.end(s.agents.Serve(l)) })
+	bg.wg.Go(func() {
+		if err := s.dropRootKey(c, rootKey); err != nil {
+			s.log.Error("the operator's key stays in the data directory", "err", err)
+		}
+	})
+	bg.wg.Go(func() { cluster.WhileLeading(c, s.node, s.operator.Backups.Run) })
+	return nil
+}
+
+// end takes the end of something that should have gone on.
+func (s *serverProcess) end(err error) {
+	if err != nil && !errors.Is(err, grpc.ErrServerStopped) && !errors.Is(err, net.ErrClosed) {
+		s.fail(err)
+	}
+}
+
+func (s *serverProcess) regions() []ec2.Region {
+	var out []ec2.Region
+	for _, r := range s.cfg.regions {
+		region := ec2.Region{Name: r.Name, Endpoint: s.hostPort()}
+		for _, z := range r.Zones {
+			region.Zones = append(region.Zones, ec2.Zone{Name: z, ID: model.ZoneID(z)})
+		}
+		out = append(out, region)
+	}
+	return out
+}
+
+func (s *serverProcess) frontConfig() server.Config {
+	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
+	if s.cluster != nil {
+		cfg.Cluster = s.cluster
+	}
+	cfg.Regions = s.cfg.regionNames()
+	if s.cfg.Throttle {
+		cfg.Throttle = server.Throttle{Read: server.Limit{PerSecond: 100, Burst: 500}, Mutate: server.Limit{PerSecond: 50, Burst: 200}}
+	}
+	return cfg
+}
+
+// stop ends the listeners first, then what they lead to.
+func (s *serverProcess) stop() {
+	if s.fronts != nil {
+		s.fronts.stop()
+	}
+	s.closeListeners()
+	if s.copying != nil {
+		s.copying.stop()
+	}
+	if s.cluster != nil && s.node.Leader() {
+		_ = s.node.TransferLeadership() // or the others wait until they miss this one
+	}
+	s.agents.Stop()
+	if s.network != nil {
+		s.network.Stop()
+	}
+	s.bg.stop()
+	if s.cluster != nil {
+		_ = s.cluster.Close()
+	}
+	if err := s.node.Close(); err != nil {
+		s.log.Error("closing the log", "err", err)
+	}
+}
+
+func instanceTypes(path string) (*ec2.TypeTable, error) {
+	types := ec2.StandardTypes()
+	if path == "" {
+		return types, nil
+	}
+	return types, types.AddFile(path)
+}
