@@ -48,4 +48,7 @@ func printAccess(w io.Writer, e *iam.Explanation) {
 	for _, s := range e.Statements {
 		fmt.Fprintf(w, "  %-7s  %s, statement %d, line %d\n", s.Effect, s.Policy, s.Statement, s.Line)
 	}
+	for _, warning := range e.Warnings {
+		fmt.Fprintf(w, "  warning  %s\n", warning)
+	}
 }

@@ -21,7 +21,7 @@ import (
 // newBackups connects the backups to this server.
 func (s *serverProcess) newBackups() *backup.Service {
 	b := &backup.Service{
-		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Registry: s.registry,
+		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Services: s.services,
 		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
 		ReadState: func(saved []byte) (store.View, error) {

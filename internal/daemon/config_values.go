@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
@@ -76,7 +76,10 @@ func parseResolvers(all []string) (out []string, err error) {
 
 // parseQuotas reads name=number.
 func parseQuotas(all []string) (map[string]int, error) {
-	known := maps.Collect(ec2.QuotaNames())
+	known := map[string]int{}
+	for _, q := range services.New(services.Config{}).Quotas() {
+		known[q.Name] = q.Default
+	}
 	out := map[string]int{}
 	for _, s := range all {
 		name, number, _ := strings.Cut(s, "=")

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -22,11 +23,12 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
 		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types),
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
-		Status:    func() any { return s.node.Status() },
-		RecentLog: func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) },
+		Status:         func() any { return s.node.Status() },
+		RecentLog:      func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) },
+		AccessFindings: func(ctx context.Context, v store.View) []kit.Finding { return services.Findings(ctx, s.services, v) },
 		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {
 			question := services.Question{Who: who, Action: action, Resource: resource, Given: given}
-			return services.Explain(s.registry, v, cfg.regionNames(), question)
+			return services.Explain(s.services, v, cfg.regionNames(), question)
 		},
 		Access: adminapi.Access{
 			Region: cfg.regions[0].Name, Endpoint: s.endpoint(), AccessKey: rootKey, SecretKey: rootSecret, Account: cfg.AccountID,
@@ -41,7 +43,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 // quotas is what the operator may grant.
 func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
 	out := adminapi.Quotas{
-		Limits: quota.Limits{All: ec2.Quotas(), Cloud: s.cfg.quotas},
+		Limits: quota.Limits{All: s.services.Quotas(), Cloud: s.cfg.quotas},
 		Usage: func(r store.Reader, account, region string, q *quota.Quota) (int, bool) {
 			return ec2.Usage(r, types, account, region, q)
 		},

@@ -14,11 +14,9 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/trail"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/assembly"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
@@ -44,7 +42,7 @@ type serverProcess struct {
 	dispatch  *dispatch.Server
 	agents    *grpc.Server
 	front     *server.Server
-	registry  *wire.Registry[*action.Call]
+	services  *kit.Env
 	admin     *server.Admin
 	operator  *adminapi.API
 	metrics   *prometheus.Registry
@@ -142,7 +140,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.bus, s.front, s.registry = parts.DB, parts.Front, parts.Services.Registry
+	s.bus, s.front, s.services = parts.DB, parts.Front, parts.Services
 	s.admin = server.NewAdmin(s.log)
 	s.operator = s.newOperator(types, id, secret)
 	s.operator.Register(s.admin.HandleFunc)

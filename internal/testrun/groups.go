@@ -56,7 +56,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network", minutes: 13,
-		covers: []string{"controlplane/state/consensus", "controlplane/cluster", "controlplane/compute/dispatch", "hostagent/agent", "hostagent/guardian", "deploy/lab"},
+		covers: []string{"controlplane/state/consensus", "controlplane/cluster", "controlplane/compute/dispatch", "hostagent/agent", "hostagent/guardian", "internal/daemon", "deploy/lab"},
 	},
 	{
 		name: testkit.GroupMigration, about: "live migration under every fault", minutes: 11,
