@@ -2,12 +2,8 @@
 package acm
 
 import (
-	"cmp"
-	"maps"
 	"reflect"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -16,18 +12,21 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-const (
-	maxCertificates = 2500 // of an account in a region
-	maxTags         = 50
+const maxCertificates = 2500 // of an account in a region
+
+var (
+	tagRule = kit.TagRule{Invalid: "InvalidTagException", TooMany: "TooManyTagsException"}
+	pager   = kit.Pager{Max: 1000, Invalid: "ValidationException", BadToken: "InvalidArgsException"}
 )
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: acm.Service, Register: register}
+	return kit.Service{API: acm.Service, Register: register, Tags: tagsOf}
 }
 
 func register(r *kit.Registry) {
@@ -45,49 +44,40 @@ func register(r *kit.Registry) {
 	r.ResourcesOf("acm", resources)
 }
 
-func arn(c *action.Call, id string) string {
-	return c.ARN("acm", "certificate/"+id)
-}
-
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
 
-// resources says which certificate a request is about.
+// resources says which certificate a request is about. Importing one with tags also needs the permission to add tags.
 func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	if name == "ListCertificates" {
 		return nil
 	}
-	request := reflect.ValueOf(in).Elem()
-	out := wire.Resource{ARN: cmp.Or(ptr.Val(request.FieldByName("CertificateArn").Interface().(*string)), arn(c, "*")), Keys: map[string][]string{}}
-	if x, err := find(c, out.ARN); err == nil {
-		for key, value := range x.Tags {
-			out.Keys["aws:ResourceTag/"+key] = []string{value}
-		}
-	}
-	if tags := request.FieldByName("Tags"); tags.IsValid() {
-		for _, t := range tags.Interface().([]*acm.Tag) {
-			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], ptr.Val(t.Key))
-			out.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
-		}
+	named := reflect.ValueOf(in).Elem().FieldByName("CertificateArn").Interface().(*string)
+	out := wire.Resource{ARN: ptr.Or(named, c.ARN("acm", "certificate/*"))}
+	out = out.With("acm:CertificateKeyPairOrigin", "CUSTOMER_PROVIDED") // all certificates are imported
+	if in, ok := in.(*acm.ImportCertificateRequest); ok && len(in.Tags) > 0 {
+		return []wire.Resource{out, {ARN: out.ARN, Action: "acm:AddTagsToCertificate", Keys: out.Keys}}
 	}
 	return []wire.Resource{out}
 }
 
-// find returns a copy of a certificate of the caller's.
+func tagsOf(c *action.Call, certificate arn.ARN) model.Tags {
+	x, _ := find(c, certificate.String())
+	return ptr.Val(x).Tags
+}
+
+// find returns a copy of one of the caller's certificates.
 func find(c *action.Call, id string) (*model.Certificate, error) {
 	x := store.Certificates.Get(c, id)
 	if x == nil || !x.OwnedBy(c.Account, c.Region) {
 		return nil, apierr.New("ResourceNotFoundException", "Could not find certificate %.200s.", id)
 	}
-	next := *x
-	next.Tags = model.Tags{}
-	maps.Copy(next.Tags, x.Tags)
-	return &next, nil
+	return new(*x), nil
 }
 
 func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm.ImportCertificateResponse, err error) {
-	x := &model.Certificate{ID: arn(c, ids.UUID()), Owned: c.Owner(), Created: c.Now(), Tags: model.Tags{}}
+	x := &model.Certificate{ID: c.ARN("acm", "certificate/"+ids.UUID()), Owned: c.Owner(), Created: c.Now()}
 	switch {
 	case in.CertificateArn != nil && len(in.Tags) > 0:
 		return nil, invalid("Tagging is not permitted on re-import.")
@@ -99,7 +89,10 @@ func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm
 		return nil, apierr.New("LimitExceededException", "The account has %d certificates, which is the most that it may have.", maxCertificates)
 	}
 	x.Imported = c.Now()
-	if err := cmp.Or(readPEM(x, in), tag(x, in.Tags)); err != nil {
+	if err := readPEM(x, in); err != nil {
+		return nil, err
+	}
+	if x.Tags, err = tagRule.Add(x.Tags, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	return &acm.ImportCertificateResponse{CertificateArn: &x.ID}, store.Certificates.Put(c.Tx, x)
@@ -139,15 +132,17 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 	if len(filters.KeyUsage)+len(filters.ExtendedKeyUsage) > 0 || in.SortBy != nil {
 		return nil, invalid("Certificates cannot be sorted, or filtered by key usage.")
 	}
-	p, err := wire.PageLimits{Min: 1, Max: 1000}.Page("ListCertificates/"+owner, 0, in.MaxItems, in.NextToken)
+	among := func(wanted []string, s string) bool { return len(wanted) == 0 || slices.Contains(wanted, s) }
+	rows, next, err := kit.Page(c, pager, in.MaxItems, in.NextToken, kit.Listing[*model.Certificate]{
+		Name: "ListCertificates", Rows: store.Certificates.By(c, "owner", owner), Key: func(x *model.Certificate) string { return x.ID },
+		Match: func(x *model.Certificate) bool {
+			d := toDetail(c, x)
+			return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm)
+		},
+	})
 	if err != nil {
 		return nil, err
 	}
-	among := func(wanted []string, s string) bool { return len(wanted) == 0 || slices.Contains(wanted, s) }
-	rows, next := wire.Take(p, store.Certificates.By(c, "owner", owner), func(x *model.Certificate) string { return x.ID }, func(x *model.Certificate) bool {
-		d := toDetail(c, x)
-		return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm)
-	})
 	out := &acm.ListCertificatesResponse{NextToken: next, CertificateSummaryList: []*acm.CertificateSummary{}}
 	for _, x := range rows {
 		d := toDetail(c, x)
@@ -170,25 +165,12 @@ func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertif
 	return nil, store.Certificates.Delete(c.Tx, x.ID)
 }
 
-func tag(x *model.Certificate, tags []*acm.Tag) error {
-	for _, t := range tags {
-		if n := utf8.RuneCountInString(*t.Key); n == 0 || n > 128 || utf8.RuneCountInString(ptr.Val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return apierr.New("InvalidTagException", "A tag has a key of 1 to 128 characters that does not begin with aws:, and a value of up to 256.")
-		}
-		x.Tags[*t.Key] = ptr.Val(t.Value)
-	}
-	if len(x.Tags) > maxTags {
-		return apierr.New("TooManyTagsException", "A certificate may have at most %d tags.", maxTags)
-	}
-	return nil
-}
-
 func addTags(c *action.Call, in *acm.AddTagsToCertificateRequest) (*acm.AddTagsToCertificateResult, error) {
 	x, err := find(c, *in.CertificateArn)
 	if err != nil {
 		return nil, err
 	}
-	if err := tag(x, in.Tags); err != nil {
+	if x.Tags, err = tagRule.Add(x.Tags, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	return nil, store.Certificates.Put(c.Tx, x)
@@ -199,7 +181,8 @@ func removeTags(c *action.Call, in *acm.RemoveTagsFromCertificateRequest) (*acm.
 	if err != nil {
 		return nil, err
 	}
-	for _, t := range in.Tags {
+	x.Tags = x.Tags.Clone()
+	for _, t := range in.Tags { // a tag with a value is removed only if the value matches
 		if t.Value == nil || *t.Value == x.Tags[*t.Key] {
 			delete(x.Tags, *t.Key)
 		}
@@ -212,9 +195,6 @@ func listTags(c *action.Call, in *acm.ListTagsForCertificateRequest) (*acm.ListT
 	if err != nil {
 		return nil, err
 	}
-	out := &acm.ListTagsForCertificateResponse{Tags: []*acm.Tag{}}
-	for _, key := range slices.Sorted(maps.Keys(x.Tags)) {
-		out.Tags = append(out.Tags, &acm.Tag{Key: &key, Value: new(x.Tags[key])})
-	}
-	return out, nil
+	tags := kit.TagList(x.Tags, func(key, value *string) *acm.Tag { return &acm.Tag{Key: key, Value: value} })
+	return &acm.ListTagsForCertificateResponse{Tags: tags}, nil
 }

@@ -69,6 +69,9 @@ func words(fallback string) attribute {
 const (
 	attrProtection = "deletion_protection.enabled"
 	attrCrossZone  = "load_balancing.cross_zone.enabled"
+	// attrPrivateLink stores a setting of SetSecurityGroups, which the actions on attributes neither show nor accept.
+	// It has no effect, because Mica has no PrivateLink.
+	attrPrivateLink = "private_link.enforce_inbound_rules"
 )
 
 // balancerAttributes are what load balancers can be set to, by their type.
@@ -170,12 +173,12 @@ func set(known map[string]attribute, what string, have map[string]string, key, v
 	return out, nil
 }
 
-// all are the values of all attributes, by name.
+// all returns the sorted names of the known attributes, and their values.
 func all(known map[string]attribute, have map[string]string) (keys []string, value map[string]string) {
 	value = map[string]string{}
 	for k, a := range known {
 		value[k] = a.fallback
 	}
 	maps.Copy(value, have)
-	return slices.Sorted(maps.Keys(value)), value
+	return slices.Sorted(maps.Keys(known)), value
 }

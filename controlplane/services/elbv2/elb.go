@@ -10,33 +10,36 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 const service = "elasticloadbalancing"
+
+var pager = kit.Pager{Max: 400, Invalid: "ValidationError"}
 
 // With returns the constructor of the service.
 func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		nodes := Nodes{PublicPool: publicPool, Regions: regions}
 		return kit.Service{
-			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, env.Parameter) },
+			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, bundles{env}) },
+			Tags: tagsOf, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}}},
 		}
 	}
 }
 
-func register(r *kit.Registry, nodes Nodes, parameter func(c *action.Call, name string) (string, error)) {
+func register(r *kit.Registry, nodes Nodes, b bundles) {
 	registerBalancers(r, nodes)
 	registerListeners(r)
 	registerCertificates(r)
-	bundles(parameter).register(r)
+	b.register(r)
 	registerRules(r)
 	registerGroups(r)
 	registerTargets(r)
@@ -66,13 +69,16 @@ func digits() string {
 	return hex.EncodeToString(b[:])
 }
 
-func arn(c *action.Call, rest string) string {
-	return c.ARN("elasticloadbalancing", rest)
+// typeOf returns the resource type in an ARN, such as "listener". It is empty if id is not an ARN.
+func typeOf(id string) string {
+	a, _ := arn.Parse(id)
+	resourceType, _ := a.Split()
+	return resourceType
 }
 
-// within returns the ARN of something that belongs to another: a listener's, or a rule's.
-func within(arn, was, is string) string {
-	return strings.Replace(arn, ":"+was+"/", ":"+is+"/", 1) + "/" + digits()
+// childPrefix returns how the ARNs of a load balancer's listeners, or of a listener's rules, begin.
+func childPrefix(parent, childType string) string {
+	return strings.Replace(parent, ":"+typeOf(parent)+"/", ":"+childType+"/", 1) + "/"
 }
 
 var nameForm = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$`)
@@ -88,17 +94,4 @@ func checkName(what, name string) error {
 		return invalid("%s name '%s' can only contain characters that are alphanumeric characters and hyphens(-)", what, apierr.Clip(name))
 	}
 	return nil
-}
-
-// page returns the part of a listing that a request asks for.
-func page(c *action.Call, of string, size *int64, marker *string) (wire.Page, error) {
-	const most = 400
-	if size == nil {
-		size = new(int64(most))
-	}
-	p, err := wire.PageLimits{Min: 1, Max: most}.Page(of+"/"+c.Account+"/"+c.Region, 0, size, marker)
-	if err != nil {
-		return p, invalid("The marker is not valid. Use the one of the answer before, unchanged.")
-	}
-	return p, nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -31,7 +32,7 @@ func findListener(c *action.Call, id string) (*model.Listener, error) {
 	if l := store.Listeners.Get(c, id); l != nil && l.OwnedBy(c.Account, c.Region) {
 		return l, nil
 	}
-	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener/") {
+	if typeOf(id) != "listener" {
 		return nil, invalid("'%s' is not a valid listener ARN", apierr.Clip(id))
 	}
 	return nil, notFound("ListenerNotFound", "One or more listeners")
@@ -48,8 +49,8 @@ func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateLis
 	if err != nil {
 		return nil, err
 	}
-	l := &model.Listener{ID: within(b.ID, "loadbalancer", "listener"), Owned: b.Owned, Balancer: b.ID, Created: c.Now()}
-	if l.Tags, err = withTags(nil, in.Tags); err != nil {
+	l := &model.Listener{ID: childPrefix(b.ID, "listener") + digits(), Owned: b.Owned, Balancer: b.ID, Created: c.Now()}
+	if l.Tags, err = withTags(nil, in); err != nil {
 		return nil, err
 	}
 	if err := shape(c, b, l, &elb.ModifyListenerInput{Port: in.Port, Protocol: in.Protocol, SslPolicy: in.SslPolicy, Certificates: in.Certificates, DefaultActions: in.DefaultActions, AlpnPolicy: in.AlpnPolicy, MutualAuthentication: in.MutualAuthentication}); err != nil {
@@ -87,22 +88,31 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 			return apierr.New("DuplicateListener", "A listener already exists on this port for this load balancer '%s'", b.ID)
 		}
 	}
-	if in.DefaultActions == nil {
-		return nil
+	if in.DefaultActions != nil {
+		var err error
+		if l.Actions, err = actionsOf(c, b, in.DefaultActions); err != nil {
+			return err
+		}
 	}
-	var err error
-	l.Actions, err = actionsOf(c, b, in.DefaultActions)
-	return err
+	for _, id := range model.GroupsOf(l.Actions) {
+		g := store.TargetGroups.Get(c, id)
+		if g != nil && (in.Protocol != nil || in.DefaultActions != nil) && !overlap(l.Protocol, g.Protocol) {
+			return apierr.New("IncompatibleProtocols", "A %s listener cannot forward to the %s target group '%s'", l.Protocol, g.Protocol, id)
+		}
+	}
+	return nil
 }
 
-// overlap reports whether listeners of two protocols can't share a port.
+// overlap reports whether two protocols have a transport, TCP or UDP, in common.
 func overlap(a, b string) bool {
 	return a != "UDP" && b != "UDP" || a == b || a == "TCP_UDP" || b == "TCP_UDP"
 }
 
+func isTLS(protocol string) bool { return protocol == "HTTPS" || protocol == "TLS" }
+
 // shapeTLS takes a listener's certificates and policy.
 func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) error {
-	if l.Protocol != "HTTPS" && l.Protocol != "TLS" {
+	if !isTLS(l.Protocol) {
 		if len(in.Certificates) > 0 || in.SslPolicy != nil {
 			return invalid("Certificates and security policies cannot be specified for a listener with protocol '%s'", l.Protocol)
 		}
@@ -156,16 +166,14 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 	if err != nil {
 		return nil, err
 	}
-	p, err := page(c, "DescribeListeners", in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
-	found, next := wire.Take(p, store.Listeners.By(c, "balancer", b.ID), func(l *model.Listener) string { return l.ID }, func(*model.Listener) bool { return true })
+	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
+		Name: "DescribeListeners/" + b.ID, Rows: store.Listeners.By(c, "balancer", b.ID), Key: func(l *model.Listener) string { return l.ID },
+	})
 	for _, l := range found {
 		out.Listeners = append(out.Listeners, toListener(l))
 	}
 	out.NextMarker = next
-	return out, nil
+	return out, err
 }
 
 func toListener(l *model.Listener) *elb.Listener {

@@ -11,6 +11,7 @@ import (
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -36,7 +37,7 @@ func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 	if b := store.LoadBalancers.Get(c, id); b != nil && b.OwnedBy(c.Account, c.Region) {
 		return b, nil
 	}
-	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":loadbalancer/") {
+	if typeOf(id) != "loadbalancer" {
 		return nil, invalid("'%s' is not a valid load balancer ARN", apierr.Clip(id))
 	}
 	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", apierr.Clip(id))
@@ -68,7 +69,7 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 	if b.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
-	if b.Tags, err = withTags(nil, in.Tags); err != nil {
+	if b.Tags, err = withTags(nil, in); err != nil {
 		return nil, err
 	}
 	if was := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, b.Name)); was != nil {
@@ -77,18 +78,22 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		}
 		return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, was)}}, nil
 	}
-	if n := store.LoadBalancers.Count(c, "account", c.Account); n >= maxBalancers {
+	if n := store.LoadBalancers.Count(c, "name", store.Key(c.Account, c.Region, "")); n >= maxBalancers {
 		return nil, apierr.New("TooManyLoadBalancers", "The account has %d load balancers, which is the most that it may have", n)
 	}
-	kind := "app"
-	if b.Type == model.BalancerNetwork {
-		kind = "net"
-	}
-	b.ID = arn(c, "loadbalancer/"+kind+"/"+b.Name+"/"+digits())
+	b.ID = balancerPrefix(c, b.Type, b.Name) + digits()
 	if err := nodes.put(c.Tx, b); err != nil {
 		return nil, err
 	}
 	return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, b)}}, nil
+}
+
+// balancerPrefix returns a load balancer's ARN without its final digits.
+func balancerPrefix(c *action.Call, balancerType, name string) string {
+	if balancerType == model.BalancerNetwork {
+		return c.ARN(service, "loadbalancer/net/"+name+"/")
+	}
+	return c.ARN(service, "loadbalancer/app/"+name+"/")
 }
 
 // subnetsOf checks the subnets that a load balancer is to be in, and returns them in the order of their zones.
@@ -163,15 +168,19 @@ func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb
 	return nil
 }
 
-// securityGroups are those of a load balancer: its VPC's default one if an application load balancer's user names none.
-func securityGroups(c *action.Call, b *model.LoadBalancer, wanted []string) ([]string, error) {
+// groupsOrDefault returns the VPC's default security group if a request for an application load balancer names none.
+func groupsOrDefault(c *action.Call, b *model.LoadBalancer, wanted []string) []string {
 	if len(wanted) == 0 && b.Type == model.BalancerApplication {
 		if g := store.SecurityGroups.First(c, "name", store.Key(b.VPC, "default")); g != nil {
-			return []string{g.ID}, nil
+			return []string{g.ID}
 		}
 	}
-	var out []string
-	for _, id := range wanted {
+	return wanted
+}
+
+// securityGroups checks the security groups that a load balancer is to have, and returns them sorted.
+func securityGroups(c *action.Call, b *model.LoadBalancer, wanted []string) (out []string, _ error) {
+	for _, id := range groupsOrDefault(c, b, wanted) {
 		g := store.SecurityGroups.Get(c, id)
 		switch {
 		case g == nil || !g.OwnedBy(c.Account, c.Region):
@@ -208,17 +217,15 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 		}
 		return out, nil
 	}
-	p, err := page(c, "DescribeLoadBalancers", in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
-	found, next := wire.Take(p, store.LoadBalancers.ByFrom(c, "account", c.Account, p.After()), func(b *model.LoadBalancer) string { return b.ID },
-		func(b *model.LoadBalancer) bool { return b.Region == c.Region })
+	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.LoadBalancer]{
+		Name: "DescribeLoadBalancers", Rows: store.LoadBalancers.By(c, "account", c.Account),
+		Key: func(b *model.LoadBalancer) string { return b.ID }, Match: func(b *model.LoadBalancer) bool { return b.Region == c.Region },
+	})
 	for _, b := range found {
 		out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
 	}
 	out.NextMarker = next
-	return out, nil
+	return out, err
 }
 
 func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
@@ -226,6 +233,7 @@ func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
 	out := &elb.LoadBalancer{
 		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
 		State: &elb.LoadBalancerState{Code: &state, Reason: ptr.NonZero(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
+		EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(b.Attributes[attrPrivateLink]),
 	}
 	return out
 }
@@ -324,7 +332,16 @@ func (nodes Nodes) setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsIn
 	if next.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
-	return &elb.SetSecurityGroupsOutput{SecurityGroupIds: next.Groups}, nodes.put(c.Tx, &next)
+	if enforce := in.EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic; enforce != nil {
+		if b.Type != model.BalancerNetwork {
+			return nil, invalid("EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic can be specified only for network load balancers")
+		}
+		next.Attributes = model.Tags(b.Attributes).Clone()
+		next.Attributes[attrPrivateLink] = *enforce
+	}
+	return &elb.SetSecurityGroupsOutput{
+		SecurityGroupIds: next.Groups, EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(next.Attributes[attrPrivateLink]),
+	}, nodes.put(c.Tx, &next)
 }
 
 func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput, error) {

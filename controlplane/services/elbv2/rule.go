@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -55,7 +56,7 @@ func findRule(c *action.Call, id string) (*model.ListenerRule, error) {
 	if listenerOf(c, id) != nil {
 		return nil, apierr.New("OperationNotPermitted", "Default rule '%s' cannot be modified or deleted: change its listener", id)
 	}
-	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":listener-rule/") {
+	if typeOf(id) != "listener-rule" {
 		return nil, invalid("'%s' is not a valid listener rule ARN", apierr.Clip(id))
 	}
 	return nil, notFound("RuleNotFound", "One or more rules")
@@ -70,7 +71,7 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 	if b.Type != model.BalancerApplication {
 		return nil, apierr.New("InvalidConfigurationRequest", "Rules are supported for application load balancers only")
 	}
-	r := &model.ListenerRule{ID: within(l.ID, "listener", "listener-rule"), Owned: l.Owned, Listener: l.ID, Priority: int(*in.Priority)}
+	r := &model.ListenerRule{ID: childPrefix(l.ID, "listener-rule") + digits(), Owned: l.Owned, Listener: l.ID, Priority: int(*in.Priority)}
 	if err := free(c, l.ID, r.Priority); err != nil {
 		return nil, err
 	}
@@ -80,7 +81,7 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 	if r.Actions, err = actionsOf(c, b, in.Actions); err != nil {
 		return nil, err
 	}
-	if r.Tags, err = withTags(nil, in.Tags); err != nil {
+	if r.Tags, err = withTags(nil, in); err != nil {
 		return nil, err
 	}
 	n := 0
@@ -257,11 +258,10 @@ func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRul
 	}
 	rules := slices.SortedFunc(store.ListenerRules.By(c, "listener", l.ID), func(x, y *model.ListenerRule) int { return cmp.Compare(x.Priority, y.Priority) })
 	rules = append(rules, &model.ListenerRule{Priority: maxPriority + 1})
-	p, err := page(c, "DescribeRules/"+l.ID, in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
-	found, next := wire.Take(p, slices.Values(rules), func(r *model.ListenerRule) string { return strconv.Itoa(100_000 + r.Priority) }, func(*model.ListenerRule) bool { return true })
+	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.ListenerRule]{
+		Name: "DescribeRules/" + l.ID, Rows: slices.Values(rules),
+		Key: func(r *model.ListenerRule) string { return strconv.Itoa(100_000 + r.Priority) }, // of equal length, to sort as text
+	})
 	for _, r := range found {
 		if r.Priority > maxPriority {
 			out.Rules = append(out.Rules, toDefault(l))
@@ -270,7 +270,7 @@ func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRul
 		}
 	}
 	out.NextMarker = next
-	return out, nil
+	return out, err
 }
 
 func modifyRule(c *action.Call, in *elb.ModifyRuleInput) (*elb.ModifyRuleOutput, error) {

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -37,7 +38,7 @@ func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
 	if g := store.TargetGroups.Get(c, id); g != nil && g.OwnedBy(c.Account, c.Region) {
 		return g, nil
 	}
-	if !strings.HasPrefix(id, "arn:") || !strings.Contains(id, ":targetgroup/") {
+	if typeOf(id) != "targetgroup" {
 		return nil, invalid("'%s' is not a valid target group ARN", apierr.Clip(id))
 	}
 	return nil, notFound("TargetGroupNotFound", "One or more target groups")
@@ -61,7 +62,7 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 	}); err != nil {
 		return nil, err
 	}
-	if g.Tags, err = withTags(nil, in.Tags); err != nil {
+	if g.Tags, err = withTags(nil, in); err != nil {
 		return nil, err
 	}
 	if was := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, g.Name)); was != nil {
@@ -70,10 +71,10 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 		}
 		return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, was)}}, nil
 	}
-	if n := store.TargetGroups.Count(c, "account", c.Account); n >= maxGroups {
+	if n := store.TargetGroups.Count(c, "name", store.Key(c.Account, c.Region, "")); n >= maxGroups {
 		return nil, apierr.New("TooManyTargetGroups", "The account has %d target groups, which is the most that it may have", n)
 	}
-	g.ID = arn(c, "targetgroup/"+g.Name+"/"+digits())
+	g.ID = c.ARN(service, "targetgroup/"+g.Name+"/"+digits())
 	return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, g)}}, store.TargetGroups.Put(c.Tx, g)
 }
 
@@ -238,18 +239,17 @@ func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*e
 			return nil, err
 		}
 	}
-	p, err := page(c, "DescribeTargetGroups", in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
-	found, next := wire.Take(p, store.TargetGroups.ByFrom(c, "account", c.Account, p.After()), func(g *model.TargetGroup) string { return g.ID }, func(g *model.TargetGroup) bool {
-		return g.Region == c.Region && (in.LoadBalancerArn == nil || balancing.BalancerOf(c, g.ID) == *in.LoadBalancerArn)
+	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.TargetGroup]{
+		Name: "DescribeTargetGroups", Rows: store.TargetGroups.By(c, "account", c.Account), Key: func(g *model.TargetGroup) string { return g.ID },
+		Match: func(g *model.TargetGroup) bool {
+			return g.Region == c.Region && (in.LoadBalancerArn == nil || balancing.BalancerOf(c, g.ID) == *in.LoadBalancerArn)
+		},
 	})
 	for _, g := range found {
 		out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
 	}
 	out.NextMarker = next
-	return out, nil
+	return out, err
 }
 
 func toGroup(r store.Reader, g *model.TargetGroup) *elb.TargetGroup {

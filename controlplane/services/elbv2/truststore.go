@@ -3,12 +3,15 @@ package elbv2
 import (
 	"crypto/x509"
 	"encoding/pem"
+	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,8 +24,8 @@ const (
 	parameterBucket = "ssm"
 )
 
-// bundles returns the value of one of the caller's parameters.
-type bundles func(c *action.Call, name string) (string, error)
+// bundles reads the CA bundles of trust stores from SSM parameters.
+type bundles struct{ *kit.Env }
 
 func (b bundles) register(r *wire.Registry[*action.Call]) {
 	const resource = "truststore"
@@ -37,7 +40,12 @@ func (b bundles) register(r *wire.Registry[*action.Call]) {
 func (b bundles) read(c *action.Call, bucket, key string) (out []string, err error) {
 	text := ""
 	if bucket == parameterBucket {
-		text, err = b(c, key)
+		if err = b.Check(c, "ssm:GetParameter", &ssm.GetParameterRequest{Name: &key}); err == nil {
+			text, err = b.Parameter(c, key)
+		}
+	}
+	if err != nil && apierr.From(err).Status != http.StatusBadRequest {
+		return nil, err // such as a missing permission
 	}
 	if text == "" || err != nil {
 		return nil, apierr.New("CaCertificatesBundleNotFound", "Put the bundle into a parameter (aws ssm put-parameter --tier Advanced), and give '%s' as the bucket and the parameter's name as the key", parameterBucket)
@@ -54,18 +62,8 @@ func (b bundles) read(c *action.Call, bucket, key string) (out []string, err err
 	return out, nil
 }
 
-// bundleAccess is the parameter that the caller must be allowed to read.
-func bundleAccess(c *action.Call, key *string) wire.Resource {
-	name := ptr.Val(key)
-	if !strings.HasPrefix(name, "arn:") {
-		name, _, _ = strings.Cut(name, ":") // a version or a label may follow
-		name = c.ARN("ssm", "parameter/"+strings.TrimPrefix(name, "/"))
-	}
-	return wire.Resource{ARN: name, Action: "ssm:GetParameter"}
-}
-
 func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.CreateTrustStoreOutput, err error) {
-	s := &model.TrustStore{ID: arn(c, "truststore/"+*in.Name+"/"+digits()), Owned: c.Owner(), Name: *in.Name}
+	s := &model.TrustStore{ID: c.ARN(service, "truststore/"+*in.Name+"/"+digits()), Owned: c.Owner(), Name: *in.Name}
 	if err := checkName("Trust store", s.Name); err != nil {
 		return nil, err
 	}
@@ -75,7 +73,7 @@ func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.C
 	if store.TrustStores.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxTrustStores {
 		return nil, apierr.New("TooManyTrustStores", "The account has %d trust stores, which is the most that it may have", maxTrustStores)
 	}
-	if s.Tags, err = withTags(nil, in.Tags); err != nil {
+	if s.Tags, err = withTags(nil, in); err != nil {
 		return nil, err
 	}
 	if s.Certificates, err = b.read(c, *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key); err != nil {
@@ -108,10 +106,6 @@ func toTrustStore(s *model.TrustStore) *elb.TrustStore {
 }
 
 func describeTrustStores(c *action.Call, in *elb.DescribeTrustStoresInput) (*elb.DescribeTrustStoresOutput, error) {
-	p, err := page(c, "DescribeTrustStores", in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
 	all := slices.Collect(store.TrustStores.Prefix(c, "name", store.Key(c.Account, c.Region, "")))
 	named := slices.Concat(in.TrustStoreArns, in.Names)
 	for _, name := range named {
@@ -119,15 +113,17 @@ func describeTrustStores(c *action.Call, in *elb.DescribeTrustStoresInput) (*elb
 			return nil, notFound("TrustStoreNotFound", "One or more trust stores")
 		}
 	}
-	rows, next := wire.Take(p, slices.Values(all), func(s *model.TrustStore) string { return s.Name },
-		func(s *model.TrustStore) bool {
+	rows, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.TrustStore]{
+		Name: "DescribeTrustStores", Rows: slices.Values(all), Key: func(s *model.TrustStore) string { return s.Name },
+		Match: func(s *model.TrustStore) bool {
 			return named == nil || slices.Contains(named, s.ID) || slices.Contains(named, s.Name)
-		})
+		},
+	})
 	out := &elb.DescribeTrustStoresOutput{TrustStores: []*elb.TrustStore{}, NextMarker: next}
 	for _, s := range rows {
 		out.TrustStores = append(out.TrustStores, toTrustStore(s))
 	}
-	return out, nil
+	return out, err
 }
 
 func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociationsInput) (*elb.DescribeTrustStoreAssociationsOutput, error) {
@@ -135,16 +131,14 @@ func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociati
 	if err != nil {
 		return nil, err
 	}
-	p, err := page(c, s.ID, in.PageSize, in.Marker)
-	if err != nil {
-		return nil, err
-	}
-	rows, next := wire.Take(p, store.Listeners.By(c, "trust_store", s.ID), func(l *model.Listener) string { return l.ID }, func(*model.Listener) bool { return true })
+	rows, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
+		Name: s.ID, Rows: store.Listeners.By(c, "trust_store", s.ID), Key: func(l *model.Listener) string { return l.ID },
+	})
 	out := &elb.DescribeTrustStoreAssociationsOutput{TrustStoreAssociations: []*elb.TrustStoreAssociation{}, NextMarker: next}
 	for _, l := range rows {
 		out.TrustStoreAssociations = append(out.TrustStoreAssociations, &elb.TrustStoreAssociation{ResourceArn: &l.ID})
 	}
-	return out, nil
+	return out, err
 }
 
 func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.DeleteTrustStoreOutput, error) {

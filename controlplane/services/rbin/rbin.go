@@ -4,7 +4,6 @@ package rbin
 
 import (
 	"crypto/rand"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -17,12 +16,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: rbin.Service, Register: register}
+	return kit.Service{API: rbin.Service, Register: register, Tags: tagsOf}
 }
 
 func register(r *kit.Registry) {
@@ -43,23 +43,31 @@ func register(r *kit.Registry) {
 }
 
 const (
-	maxRules    = 250 // of an account in a region
-	maxDays     = 365
-	maxTags     = 50
-	minUnlock   = 7 // days
-	maxUnlock   = 30
-	maxPageSize = 1000
-	idLength    = 11
+	maxRules        = 250 // of an account in a region
+	maxDays         = 365
+	maxResourceTags = 50
+	minUnlock       = 7 // days
+	maxUnlock       = 30
+	idLength        = 11
 )
 
-// resources says which rule a request is about.
+var (
+	tagRule = kit.TagRule{Invalid: "ValidationException"}
+	pager   = kit.Pager{Max: 1000, Invalid: "ValidationException"}
+)
+
+// resources says which rule a request is about. Creating one with tags also needs the permission to add tags.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	named, tags := "*", []*rbin.Tag(nil)
+	var named string
 	switch in := in.(type) {
 	case *rbin.CreateRuleRequest:
-		tags = in.Tags
+		rule := wire.Resource{ARN: ruleARN(c, "*")}.With("rbin:Request/ResourceType", *in.ResourceType)
+		if len(in.Tags) == 0 {
+			return []wire.Resource{rule}
+		}
+		return []wire.Resource{rule, wire.Resource{ARN: rule.ARN, Action: "rbin:TagResource"}.With("rbin:Attribute/ResourceType", *in.ResourceType)}
 	case *rbin.ListRulesRequest:
-		return nil
+		return []wire.Resource{wire.Resource{ARN: "*"}.With("rbin:Request/ResourceType", *in.ResourceType)}
 	case *rbin.GetRuleRequest:
 		named = *in.Identifier
 	case *rbin.UpdateRuleRequest:
@@ -71,31 +79,25 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	case *rbin.UnlockRuleRequest:
 		named = *in.Identifier
 	case *rbin.TagResourceRequest:
-		named, tags = idOf(c, *in.ResourceArn), in.Tags
+		named = idOf(c, *in.ResourceArn)
 	case *rbin.UntagResourceRequest:
 		named = idOf(c, *in.ResourceArn)
 	case *rbin.ListTagsForResourceRequest:
 		named = idOf(c, *in.ResourceArn)
 	}
-	res := wire.Resource{ARN: arn(c, named), Keys: map[string][]string{}}
-	for _, t := range tags {
-		res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
-		res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
-	}
-	if x := store.RetentionRules.Get(c, named); x != nil && x.OwnedBy(c.Account, c.Region) {
-		for k, v := range x.Tags {
-			res.Keys["aws:ResourceTag/"+k] = []string{v}
-		}
-	}
-	return []wire.Resource{res}
+	x, _ := find(c, named)
+	return []wire.Resource{wire.Resource{ARN: ruleARN(c, named)}.With("rbin:Attribute/ResourceType", ptr.Val(x).ResourceType)}
 }
 
-func arn(c *action.Call, id string) string {
-	return c.ARN("rbin", "rule/"+id)
+func tagsOf(c *action.Call, rule arn.ARN) model.Tags {
+	x, _ := find(c, idOf(c, rule.String()))
+	return ptr.Val(x).Tags
 }
 
-// idOf returns the id of a rule by its ARN, or something that none has.
-func idOf(c *action.Call, name string) string { return strings.TrimPrefix(name, arn(c, "")) }
+func ruleARN(c *action.Call, id string) string { return c.ARN("rbin", "rule/"+id) }
+
+// idOf returns the id in the ARN of one of the caller's rules. It returns any other text unchanged.
+func idOf(c *action.Call, rule string) string { return strings.TrimPrefix(rule, ruleARN(c, "")) }
 
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
@@ -142,8 +144,8 @@ func daysOf(p *rbin.RetentionPeriod) (int, error) {
 }
 
 func pairs(of []*rbin.ResourceTag) ([]model.TagPair, error) {
-	if len(of) > maxTags {
-		return nil, invalid("The rule has %d resource tags. It can have %d.", len(of), maxTags)
+	if len(of) > maxResourceTags {
+		return nil, invalid("The rule has %d resource tags. It can have %d.", len(of), maxResourceTags)
 	}
 	var out []model.TagPair
 	for _, t := range of {
@@ -158,17 +160,6 @@ func unlockDays(l *rbin.LockConfiguration) (int, error) {
 		return 0, invalid("An unlock delay of %d days is not between %d and %d.", days, minUnlock, maxUnlock)
 	}
 	return int(days), nil
-}
-
-func withTags(have model.Tags, more []*rbin.Tag) (model.Tags, error) {
-	out := have.Clone()
-	for _, t := range more {
-		out[ptr.Val(t.Key)] = ptr.Val(t.Value)
-	}
-	if len(out) > maxTags {
-		return nil, invalid("The rule would have %d tags. It can have %d.", len(out), maxTags)
-	}
-	return out, nil
 }
 
 // newID is random, and of the form that Recycle Bin's have.
@@ -194,7 +185,7 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 	if x.Of, err = pairs(in.ResourceTags); err != nil {
 		return nil, err
 	}
-	if x.Tags, err = withTags(nil, in.Tags); err != nil {
+	if x.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	if in.LockConfiguration != nil {
@@ -219,7 +210,7 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 func show(c *action.Call, x *model.RetentionRule) *rbin.GetRuleResponse {
 	out := &rbin.GetRuleResponse{
 		Identifier: &x.ID, Description: &x.Description, ResourceType: &x.ResourceType, RetentionPeriod: period(x), ResourceTags: []*rbin.ResourceTag{},
-		Status: new(rbin.RuleStatusAvailable), RuleArn: new(arn(c, x.ID)),
+		Status: new(rbin.RuleStatusAvailable), RuleArn: new(ruleARN(c, x.ID)),
 	}
 	for _, p := range x.Of {
 		t := &rbin.ResourceTag{ResourceTagKey: &p.Key}
@@ -252,31 +243,27 @@ func listRules(c *action.Call, in *rbin.ListRulesRequest) (*rbin.ListRulesRespon
 	if err != nil {
 		return nil, err
 	}
-	most := min(max(int(ptr.Val(in.MaxResults)), 0), maxPageSize)
-	if most == 0 {
-		most = maxPageSize
+	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[*model.RetentionRule]{
+		Name: "ListRules", Rows: store.RetentionRules.By(c, "owner", store.Key(c.Account, c.Region)),
+		Key: func(x *model.RetentionRule) string { return x.ID },
+		Match: func(x *model.RetentionRule) bool {
+			state, _ := lockState(x, c.Now())
+			return x.ResourceType == *in.ResourceType && ptr.Or(in.LockState, state) == state &&
+				!slices.ContainsFunc(of, func(p model.TagPair) bool { return !selectsBy(x, p) })
+		},
+	})
+	out := &rbin.ListRulesResponse{Rules: []*rbin.RuleSummary{}, NextToken: next}
+	for _, x := range rows {
+		s := show(c, x)
+		out.Rules = append(out.Rules, &rbin.RuleSummary{
+			Identifier: s.Identifier, Description: s.Description, RetentionPeriod: s.RetentionPeriod, RuleArn: s.RuleArn, LockState: s.LockState,
+		})
 	}
-	out := &rbin.ListRulesResponse{Rules: []*rbin.RuleSummary{}}
-	for x := range store.RetentionRules.ByFrom(c, "owner", store.Key(c.Account, c.Region), ptr.Val(in.NextToken)) {
-		state, _ := lockState(x, c.Now())
-		if x.ResourceType != *in.ResourceType || in.LockState != nil && *in.LockState != state || slices.ContainsFunc(of, func(p model.TagPair) bool { return !names(x, p) }) {
-			continue
-		}
-		if len(out.Rules) == most {
-			out.NextToken = &x.ID
-			break
-		}
-		s := &rbin.RuleSummary{Identifier: &x.ID, Description: &x.Description, RetentionPeriod: period(x), RuleArn: new(arn(c, x.ID))}
-		if state != "" {
-			s.LockState = &state
-		}
-		out.Rules = append(out.Rules, s)
-	}
-	return out, nil
+	return out, err
 }
 
-// names reports whether a rule chooses by a tag.
-func names(x *model.RetentionRule, p model.TagPair) bool {
+// selectsBy reports whether a rule selects resources by a tag.
+func selectsBy(x *model.RetentionRule, p model.TagPair) bool {
 	return slices.ContainsFunc(x.Of, func(have model.TagPair) bool { return have.Key == p.Key && (p.AnyValue || have == p) })
 }
 
@@ -289,9 +276,7 @@ func updateRule(c *action.Call, in *rbin.UpdateRuleRequest) (*rbin.UpdateRuleRes
 		return nil, err
 	}
 	next := *x
-	if in.Description != nil {
-		next.Description = *in.Description
-	}
+	ptr.Assign(&next.Description, in.Description)
 	if in.ResourceType != nil && *in.ResourceType != x.ResourceType {
 		return nil, invalid("The ResourceType of a rule cannot be changed: make another rule.")
 	}
@@ -328,15 +313,18 @@ func lockRule(c *action.Call, in *rbin.LockRuleRequest) (*rbin.LockRuleResponse,
 	if err != nil {
 		return nil, err
 	}
-	if err := changeable(x, c.Now()); err != nil {
-		return nil, err
-	}
 	if len(x.Of) > 0 {
 		return nil, invalid("A rule with resource tags cannot be locked.")
 	}
 	next := *x
 	if next.UnlockDays, err = unlockDays(in.LockConfiguration); err != nil {
 		return nil, err
+	}
+	// Locking again cancels a pending unlock. The delay must stay, or it could be used to unlock the rule sooner.
+	if state, _ := lockState(x, c.Now()); state == rbin.LockStateLocked {
+		return nil, conflict("The retention rule '%s' is already locked.", x.ID)
+	} else if state == rbin.LockStatePendingUnlock && next.UnlockDays != x.UnlockDays {
+		return nil, conflict("The unlock delay of the retention rule '%s' cannot change yet. Lock it with a delay of %d days.", x.ID, x.UnlockDays)
 	}
 	next.Unlocks = time.Time{}
 	s := show(c, &next)
@@ -364,11 +352,7 @@ func unlockRule(c *action.Call, in *rbin.UnlockRuleRequest) (*rbin.UnlockRuleRes
 }
 
 func toTags(tags model.Tags) []*rbin.Tag {
-	out := []*rbin.Tag{}
-	for _, k := range slices.Sorted(maps.Keys(tags)) {
-		out = append(out, &rbin.Tag{Key: &k, Value: new(tags[k])})
-	}
-	return out
+	return kit.TagList(tags, func(key, value *string) *rbin.Tag { return &rbin.Tag{Key: key, Value: value} })
 }
 
 func tagResource(c *action.Call, in *rbin.TagResourceRequest) (*rbin.TagResourceResponse, error) {
@@ -377,7 +361,7 @@ func tagResource(c *action.Call, in *rbin.TagResourceRequest) (*rbin.TagResource
 		return nil, err
 	}
 	next := *x
-	if next.Tags, err = withTags(x.Tags, in.Tags); err != nil {
+	if next.Tags, err = tagRule.Add(x.Tags, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	return &rbin.TagResourceResponse{}, store.RetentionRules.Put(c.Tx, &next)
@@ -389,10 +373,7 @@ func untagResource(c *action.Call, in *rbin.UntagResourceRequest) (*rbin.UntagRe
 		return nil, err
 	}
 	next := *x
-	next.Tags = x.Tags.Clone()
-	for _, k := range in.TagKeys {
-		delete(next.Tags, k)
-	}
+	next.Tags = tagRule.Remove(x.Tags, in.RemovedTagKeys())
 	return &rbin.UntagResourceResponse{}, store.RetentionRules.Put(c.Tx, &next)
 }
 

@@ -4,39 +4,28 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// page is a request's page of a listing that has the account's own rows alone.
-func page(c *action.Call, listing string, size *int64, token *string) (wire.Page, error) {
-	if size == nil {
-		size = new(int64(100))
-	}
-	return wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(listing, c.Account, c.Region), 0, size, token)
-}
-
-func all[T any](T) bool { return true }
+var pager = kit.Pager{Max: 100, Invalid: "IllegalArgumentException", BadToken: "InvalidPaginationTokenException"}
 
 func (a *API) listServices(c *action.Call, in *servicequotas.ListServicesRequest) (*servicequotas.ListServicesResponse, error) {
-	p, err := page(c, "ListServices", in.MaxResults, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
 	var codes []string
 	for i := range a.limits.All {
 		codes = append(codes, a.limits.All[i].Service())
 	}
 	slices.Sort(codes)
-	rows, next := wire.Take(p, slices.Values(slices.Compact(codes)), func(s string) string { return s }, all[string])
+	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[string]{
+		Name: "ListServices", Rows: slices.Values(slices.Compact(codes)), Key: func(code string) string { return code },
+	})
 	out := &servicequotas.ListServicesResponse{NextToken: next, Services: []*servicequotas.ServiceInfo{}}
 	for _, code := range rows {
 		out.Services = append(out.Services, &servicequotas.ServiceInfo{ServiceCode: &code, ServiceName: new(serviceNames[code])})
 	}
-	return out, nil
+	return out, err
 }
 
 // listing is a page of a service's quotas as a request asks for it.
@@ -53,16 +42,14 @@ func (a *API) list(c *action.Call, l listing) ([]*servicequotas.ServiceQuota, *s
 	if err != nil {
 		return nil, nil, err
 	}
-	p, err := page(c, l.name+" "+l.service, l.size, l.token)
-	if err != nil {
-		return nil, nil, err
-	}
-	rows, next := wire.Take(p, slices.Values(of), (*quota.Quota).Code, l.match)
+	rows, next, err := kit.Page(c, pager, l.size, l.token, kit.Listing[*quota.Quota]{
+		Name: l.name + " " + l.service, Rows: slices.Values(of), Key: (*quota.Quota).Code, Match: l.match,
+	})
 	out := []*servicequotas.ServiceQuota{}
 	for _, q := range rows {
 		out = append(out, show(c, q, l.limit(q)))
 	}
-	return out, next, nil
+	return out, next, err
 }
 
 // applied is what a quota is for the caller.
@@ -79,7 +66,7 @@ func (a *API) listServiceQuotas(c *action.Call, in *servicequotas.ListServiceQuo
 }
 
 func (a *API) listDefaults(c *action.Call, in *servicequotas.ListAWSDefaultServiceQuotasRequest) (*servicequotas.ListAWSDefaultServiceQuotasResponse, error) {
-	rows, next, err := a.list(c, listing{"ListAWSDefaultServiceQuotas", *in.ServiceCode, in.MaxResults, in.NextToken, all[*quota.Quota], a.limits.Default})
+	rows, next, err := a.list(c, listing{"ListAWSDefaultServiceQuotas", *in.ServiceCode, in.MaxResults, in.NextToken, nil, a.limits.Default})
 	return &servicequotas.ListAWSDefaultServiceQuotasResponse{Quotas: rows, NextToken: next}, err
 }
 

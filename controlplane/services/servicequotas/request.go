@@ -5,12 +5,13 @@ import (
 	"encoding/hex"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // requestIncrease writes down what an account asks for, until the operator answers.
@@ -45,7 +46,7 @@ func (a *API) showRequest(c *action.Call, row *model.QuotaRequest) *servicequota
 	}
 	if q := a.limits.Named(row.Name); q != nil {
 		out.ServiceCode, out.ServiceName, out.QuotaCode, out.QuotaName = new(q.Service()), new(serviceNames[q.Service()]), new(q.Code()), &q.Title
-		out.QuotaArn, out.DesiredValue = new(arn(c, q)), new(q.Shown(row.Wanted))
+		out.QuotaArn, out.DesiredValue = new(quotaARN(c, q)), new(q.Shown(row.Wanted))
 	}
 	return out
 }
@@ -58,27 +59,38 @@ func (a *API) getRequested(c *action.Call, in *servicequotas.GetRequestedService
 	return &servicequotas.GetRequestedServiceQuotaChangeResponse{RequestedQuota: a.showRequest(c, row)}, nil
 }
 
-// requests returns a page of the caller's requests in a state, nil for any, of quotas that match.
-func (a *API) requests(c *action.Call, p wire.Page, status *string, match func(*quota.Quota) bool) ([]*servicequotas.RequestedServiceQuotaChange, *string) {
-	key := func(r *model.QuotaRequest) string { return store.Key(r.Name, r.ID) } // the order of the index
-	rows, next := wire.Take(p, store.QuotaRequests.Prefix(c, "quota", store.Key(c.Account, c.Region, "")), key, func(r *model.QuotaRequest) bool {
-		q := a.limits.Named(r.Name)
-		return q != nil && match(q) && (status == nil || *status == r.Status)
+// history selects a page of the caller's requests. Nil members select all.
+type history struct {
+	name                         string // of the listing
+	service, code, status, level *string
+	size                         *int64
+	token                        *string
+}
+
+func (a *API) requests(c *action.Call, h history) ([]*servicequotas.RequestedServiceQuotaChange, *string, error) {
+	is := func(want *string, have string) bool { return ptr.Or(want, have) == have }
+	rows, next, err := kit.Page(c, pager, h.size, h.token, kit.Listing[*model.QuotaRequest]{
+		Name: h.name, Rows: store.QuotaRequests.Prefix(c, "quota", store.Key(c.Account, c.Region, "")),
+		Key: func(r *model.QuotaRequest) string { return store.Key(r.Name, r.ID) }, // the order of the index
+		Match: func(r *model.QuotaRequest) bool {
+			q := a.limits.Named(r.Name)
+			return q != nil && is(h.service, q.Service()) && is(h.code, q.Code()) && is(h.status, r.Status) &&
+				ptr.Val(h.level) != servicequotas.AppliedLevelEnumRESOURCE
+		},
 	})
 	out := []*servicequotas.RequestedServiceQuotaChange{}
 	for _, r := range rows {
 		out = append(out, a.showRequest(c, r))
 	}
-	return out, next
+	return out, next, err
 }
 
 func (a *API) listRequested(c *action.Call, in *servicequotas.ListRequestedServiceQuotaChangeHistoryRequest) (*servicequotas.ListRequestedServiceQuotaChangeHistoryResponse, error) {
-	p, err := page(c, "ListRequestedServiceQuotaChangeHistory", in.MaxResults, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
-	rows, next := a.requests(c, p, in.Status, func(q *quota.Quota) bool { return in.ServiceCode == nil || q.Service() == *in.ServiceCode })
-	return &servicequotas.ListRequestedServiceQuotaChangeHistoryResponse{RequestedQuotas: rows, NextToken: next}, nil
+	rows, next, err := a.requests(c, history{
+		name: "ListRequestedServiceQuotaChangeHistory", service: in.ServiceCode,
+		status: in.Status, level: in.QuotaRequestedAtLevel, size: in.MaxResults, token: in.NextToken,
+	})
+	return &servicequotas.ListRequestedServiceQuotaChangeHistoryResponse{RequestedQuotas: rows, NextToken: next}, err
 }
 
 func (a *API) listRequestedByQuota(c *action.Call, in *servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaRequest) (*servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaResponse, error) {
@@ -86,10 +98,9 @@ func (a *API) listRequestedByQuota(c *action.Call, in *servicequotas.ListRequest
 	if err != nil {
 		return nil, err
 	}
-	p, err := page(c, "ListRequestedServiceQuotaChangeHistoryByQuota "+of.Name, in.MaxResults, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
-	rows, next := a.requests(c, p, in.Status, func(q *quota.Quota) bool { return q == of })
-	return &servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaResponse{RequestedQuotas: rows, NextToken: next}, nil
+	rows, next, err := a.requests(c, history{
+		name: "ListRequestedServiceQuotaChangeHistoryByQuota " + of.Name, service: in.ServiceCode, code: in.QuotaCode,
+		status: in.Status, level: in.QuotaRequestedAtLevel, size: in.MaxResults, token: in.NextToken,
+	})
+	return &servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaResponse{RequestedQuotas: rows, NextToken: next}, err
 }

@@ -20,8 +20,12 @@ type API struct{ limits *quota.Limits }
 // With returns the constructor of the service.
 func With(cloud map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
-		register := func(r *kit.Registry) { (&API{&quota.Limits{All: env.Quotas(), Cloud: cloud}}).register(r) }
-		return kit.Service{API: servicequotas.Service, Register: register}
+		a := &API{&quota.Limits{Cloud: cloud}}
+		register := func(r *kit.Registry) {
+			a.limits.All = env.Quotas() // complete only after all constructors have run
+			a.register(r)
+		}
+		return kit.Service{API: servicequotas.Service, Register: register, Tags: a.resourceTags}
 	}
 }
 
@@ -47,7 +51,30 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, changes("TagResource", of), a.tag)
 	wire.Handle(r, changes("UntagResource", of), a.untag)
 	wire.Handle(r, spec("ListTagsForResource", of), a.listTags)
-	a.registerResources(r)
+	r.ResourcesOf("servicequotas", a.resources)
+}
+
+// resources says which quota a request is about.
+func (a *API) resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	var q *quota.Quota // the handler reports one that does not exist
+	switch in := in.(type) {
+	case *servicequotas.GetServiceQuotaRequest:
+		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
+	case *servicequotas.RequestServiceQuotaIncreaseRequest:
+		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
+	case *servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaRequest:
+		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
+	case *servicequotas.TagResourceRequest:
+		q, _ = a.byARN(c, *in.ResourceARN)
+	case *servicequotas.UntagResourceRequest:
+		q, _ = a.byARN(c, *in.ResourceARN)
+	case *servicequotas.ListTagsForResourceRequest:
+		q, _ = a.byARN(c, *in.ResourceARN)
+	}
+	if q == nil {
+		return nil
+	}
+	return []wire.Resource{wire.Resource{ARN: quotaARN(c, q)}.With("servicequotas:service", q.Service())}
 }
 
 // serviceNames are the services that have quotas, as Service Quotas names them.
@@ -94,14 +121,14 @@ func (a *API) find(service, code string) (*quota.Quota, error) {
 	return nil, noSuch("The request failed because the specified service quota does not exist: %s.", apierr.Clip(code))
 }
 
-func arn(c *action.Call, q *quota.Quota) string {
+func quotaARN(c *action.Call, q *quota.Quota) string {
 	return c.ARN("servicequotas", q.Service()+"/"+q.Code())
 }
 
 // show is a quota with a limit, as the service answers.
 func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
 	out := &servicequotas.ServiceQuota{
-		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(arn(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
+		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
 		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
 	return out

@@ -35,8 +35,10 @@ func refusal(err error) error {
 func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error) {
 	m, size := eventbus.Message{TopicARN: ptr.Val(cmp.Or(in.TopicArn, in.TargetArn)), Subject: ptr.Val(in.Subject), Message: *in.Message, MessageAttributes: map[string]eventbus.Attribute{}}, len(*in.Message)
 	for name, a := range in.MessageAttributes {
-		value := cmp.Or(ptr.Val(ptr.Val(a).StringValue), base64.StdEncoding.EncodeToString(ptr.Val(a).BinaryValue))
-		m.MessageAttributes[name], size = eventbus.Attribute{Type: ptr.Val(ptr.Val(a).DataType), Value: value}, size+len(name)+len(value)+len(ptr.Val(ptr.Val(a).DataType))
+		a := ptr.Val(a)
+		value := cmp.Or(ptr.Val(a.StringValue), base64.StdEncoding.EncodeToString(a.BinaryValue))
+		m.MessageAttributes[name] = eventbus.Attribute{Type: ptr.Val(a.DataType), Value: value}
+		size += len(name) + len(ptr.Val(a.DataType)) + len(ptr.Val(a.StringValue)) + len(a.BinaryValue)
 	}
 	switch {
 	case m.TopicARN == "" || in.PhoneNumber != nil:

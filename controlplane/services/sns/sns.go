@@ -21,20 +21,25 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
 const (
 	maxTopics        = 1000 // of an account in a region
 	maxSubscriptions = 100  // of a topic
-	maxTags          = 50
+)
+
+var (
+	tagRule = kit.TagRule{Invalid: "InvalidParameter", TooMany: "TagLimitExceeded"}
+	pager   = kit.Pager{Max: 100, Invalid: "InvalidParameter"}
 )
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	addAlarmActions(env.Alarms)
 	return kit.Service{
-		API: sns.Service, Register: api{env}.register,
+		API: sns.Service, Register: api{env}.register, Tags: tagsOf,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
 	}
 }
@@ -64,64 +69,52 @@ func (d api) register(r *kit.Registry) {
 	r.ResourcesOf("sns", resources)
 }
 
-func topicARN(c *action.Call, name string) string {
-	return c.ARN("sns", name)
-}
-
 func invalid(format string, args ...any) error {
 	return apierr.New("InvalidParameter", "Invalid parameter: "+format, args...)
 }
 
-// resources says which topic a request is about. Rights on a subscription are those on its topic.
-func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
-	request := reflect.ValueOf(in).Elem()
-	said := func(member string) string {
-		if f := request.FieldByName(member); f.IsValid() {
+// resources says which topic a request is about. The permissions on a subscription are those on its topic.
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	member := func(name string) string {
+		if f := reflect.ValueOf(in).Elem().FieldByName(name); f.IsValid() {
 			return ptr.Val(f.Interface().(*string))
 		}
 		return ""
 	}
-	out := wire.Resource{ARN: cmp.Or(said("TopicArn"), said("TargetArn"), said("ResourceArn")), Keys: map[string][]string{}}
-	if s := said("SubscriptionArn"); s != "" {
-		out.ARN = s[:max(strings.LastIndex(s, ":"), 0)]
-	} else if name == "CreateTopic" {
-		out.ARN = topicARN(c, said("Name"))
-	}
-	if out.ARN == "" {
-		return nil
-	}
-	if t, err := findTopic(c, out.ARN); err == nil {
-		for key, value := range t.Tags {
-			out.Keys["aws:ResourceTag/"+key] = []string{value}
+	subscription := member("SubscriptionArn")
+	subscribed := subscription[:max(strings.LastIndex(subscription, ":"), 0)]
+	topic := wire.Resource{ARN: cmp.Or(member("TopicArn"), member("TargetArn"), member("ResourceArn"), subscribed, "*")}
+	switch in := in.(type) {
+	case *sns.CreateTopicInput:
+		if topic.ARN = c.ARN("sns", *in.Name); len(in.Tags) > 0 {
+			return []wire.Resource{topic, {ARN: topic.ARN, Action: "sns:TagResource"}}
 		}
+	case *sns.SubscribeInput:
+		topic = topic.With("sns:Protocol", *in.Protocol).With("sns:Endpoint", ptr.Val(in.Endpoint))
 	}
-	if tags := request.FieldByName("Tags"); tags.IsValid() {
-		for _, t := range tags.Interface().([]*sns.Tag) {
-			out.Keys["aws:TagKeys"] = append(out.Keys["aws:TagKeys"], ptr.Val(t.Key))
-			out.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
-		}
-	}
-	if name == "Subscribe" {
-		out.Keys["sns:Protocol"], out.Keys["sns:Endpoint"] = []string{said("Protocol")}, []string{said("Endpoint")}
-	}
-	return []wire.Resource{out}
+	return []wire.Resource{topic}
 }
 
-// findTopic returns a copy of a topic of the caller's.
-func findTopic(c *action.Call, arn string) (*model.Topic, error) {
-	t := store.Topics.Get(c, arn)
+func tagsOf(c *action.Call, topic arn.ARN) model.Tags {
+	t, _ := findTopic(c, topic.String())
+	return ptr.Val(t).Tags
+}
+
+// findTopic returns a copy of one of the caller's topics.
+func findTopic(c *action.Call, id string) (*model.Topic, error) {
+	t := store.Topics.Get(c, id)
 	if t == nil || t.Owned != c.Owner() {
 		return nil, apierr.WithStatus(404, "NotFound", "Topic does not exist")
 	}
 	next := *t
-	next.Tags, next.Attributes = t.Tags.Clone(), model.Tags(t.Attributes).Clone()
+	next.Attributes = model.Tags(t.Attributes).Clone()
 	return &next, nil
 }
 
 var topicName = regexp.MustCompile(`^[\w-]{1,256}$`)
 
-func createTopic(c *action.Call, in *sns.CreateTopicInput) (*sns.CreateTopicResponse, error) {
-	t := &model.Topic{ID: topicARN(c, *in.Name), Owned: c.Owner(), Attributes: map[string]string{}, Tags: model.Tags{}}
+func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicResponse, err error) {
+	t := &model.Topic{ID: c.ARN("sns", *in.Name), Owned: c.Owner(), Attributes: map[string]string{}}
 	if !topicName.MatchString(*in.Name) {
 		return nil, invalid("Topic Name. It has up to 256 letters, digits, hyphens and underscores; there are no FIFO topics.")
 	}
@@ -133,12 +126,12 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (*sns.CreateTopicResp
 			return nil, err
 		}
 	}
-	if err := addTags(t, in.Tags); err != nil {
+	if t.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	out := &sns.CreateTopicResponse{TopicArn: &t.ID}
 	switch old := store.Topics.Get(c, t.ID); {
-	case old != nil && (len(t.Attributes) > 0 && !maps.Equal(old.Attributes, t.Attributes) || len(t.Tags) > 0 && !maps.Equal(old.Tags, t.Tags)):
+	case old != nil && (!hasAttributes(old, t.Attributes) || len(t.Tags) > 0 && !maps.Equal(old.Tags, t.Tags)):
 		return nil, invalid("Topic already exists with different attributes or tags.")
 	case old != nil:
 		return out, nil
@@ -148,19 +141,30 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (*sns.CreateTopicResp
 	return out, store.Topics.Put(c.Tx, t)
 }
 
-// setAttribute takes what can be set. Of what Mica lacks it takes the values that turn it off, which Terraform sends.
+func hasAttributes(t *model.Topic, want map[string]string) bool {
+	for name, value := range want {
+		if t.Attributes[name] != value {
+			return false
+		}
+	}
+	return true
+}
+
+// setAttribute sets DisplayName or Policy. Other attributes accept only the values that turn them off, which Terraform sends.
+// KmsMasterKeyId and the feedback roles would need kit.UseKey and kit.PassRole in resources before they could be accepted.
 func setAttribute(t *model.Topic, name, value string) error {
+	supported := name == "Policy" || name == "DisplayName"
 	switch {
-	case name == "Policy" && value != "" && (len(value) > 30<<10 || !json.Valid([]byte(value))):
-		return invalid("Policy is not JSON of 30 KB at most.")
-	case name == "DisplayName" && len(value) > 100:
-		return invalid("DisplayName has more than 100 characters.")
-	case value == "", value == "false", value == "0":
+	case value == "", !supported && (value == "false" || value == "0"):
 		delete(t.Attributes, name)
-	case name == "Policy", name == "DisplayName":
-		t.Attributes[name] = value
-	default:
+	case !supported:
 		return invalid("The attribute %.100s is not supported. Topics have DisplayName and Policy.", name)
+	case name == "Policy" && (len(value) > 30<<10 || json.Unmarshal([]byte(value), new(map[string]any)) != nil):
+		return invalid("Policy must be a JSON object of at most 30 KB.")
+	case name == "DisplayName" && utf8.RuneCountInString(value) > 100:
+		return invalid("DisplayName has more than 100 characters.")
+	default:
+		t.Attributes[name] = value
 	}
 	return nil
 }
@@ -178,26 +182,15 @@ func deleteTopic(c *action.Call, in *sns.DeleteTopicInput) (*sns.DeleteTopicResu
 	return nil, store.Topics.Delete(c.Tx, t.ID)
 }
 
-// page is the next hundred of a listing.
-func page(c *action.Call, of string, token *string) (wire.Page, error) {
-	p, err := wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(of, c.Account, c.Region), 0, new(int64(100)), token)
-	if err != nil {
-		return p, invalid("NextToken")
-	}
-	return p, nil
-}
-
 func listTopics(c *action.Call, in *sns.ListTopicsInput) (*sns.ListTopicsResponse, error) {
-	p, err := page(c, "ListTopics", in.NextToken)
-	if err != nil {
-		return nil, err
-	}
-	rows, next := wire.Take(p, store.Topics.By(c, "owner", store.Key(c.Account, c.Region)), func(t *model.Topic) string { return t.ID }, func(*model.Topic) bool { return true })
+	rows, next, err := kit.Page(c, pager, nil, in.NextToken, kit.Listing[*model.Topic]{
+		Name: "ListTopics", Rows: store.Topics.By(c, "owner", store.Key(c.Account, c.Region)), Key: func(t *model.Topic) string { return t.ID },
+	})
 	out := &sns.ListTopicsResponse{Topics: []*sns.Topic{}, NextToken: next}
 	for _, t := range rows {
 		out.Topics = append(out.Topics, &sns.Topic{TopicArn: &t.ID})
 	}
-	return out, nil
+	return out, err
 }
 
 func topicAttributes(c *action.Call, in *sns.GetTopicAttributesInput) (*sns.GetTopicAttributesResponse, error) {
@@ -229,23 +222,9 @@ func setTopicAttribute(c *action.Call, in *sns.SetTopicAttributesInput) (*sns.Se
 	return nil, store.Topics.Put(c.Tx, t)
 }
 
-func addTags(t *model.Topic, tags []*sns.Tag) error {
-	for _, x := range tags {
-		key, value := ptr.Val(x.Key), ptr.Val(x.Value)
-		if strings.HasPrefix(strings.ToLower(key), "aws:") || utf8.RuneCountInString(key) > 128 || utf8.RuneCountInString(value) > 256 {
-			return invalid("Tags. A key has up to 128 characters and does not begin with aws:, a value has up to 256.")
-		}
-		t.Tags[key] = value
-	}
-	if len(t.Tags) > maxTags {
-		return apierr.New("TagLimitExceeded", "A topic has %d tags at most.", maxTags)
-	}
-	return nil
-}
-
 // tagged is findTopic with the code that the actions on tags have.
-func tagged(c *action.Call, arn string) (*model.Topic, error) {
-	t, err := findTopic(c, arn)
+func tagged(c *action.Call, id string) (*model.Topic, error) {
+	t, err := findTopic(c, id)
 	if err != nil {
 		return nil, apierr.WithStatus(404, "ResourceNotFound", "Resource does not exist")
 	}
@@ -255,7 +234,7 @@ func tagged(c *action.Call, arn string) (*model.Topic, error) {
 func tag(c *action.Call, in *sns.TagResourceRequest) (*sns.TagResourceResponse, error) {
 	t, err := tagged(c, *in.ResourceArn)
 	if err == nil {
-		err = addTags(t, in.Tags)
+		t.Tags, err = tagRule.Add(t.Tags, in.RequestTags())
 	}
 	if err != nil {
 		return nil, err
@@ -268,9 +247,7 @@ func untag(c *action.Call, in *sns.UntagResourceRequest) (*sns.UntagResourceResp
 	if err != nil {
 		return nil, err
 	}
-	for _, key := range in.TagKeys {
-		delete(t.Tags, key)
-	}
+	t.Tags = tagRule.Remove(t.Tags, in.RemovedTagKeys())
 	return &sns.UntagResourceResponse{}, store.Topics.Put(c.Tx, t)
 }
 
@@ -279,9 +256,6 @@ func listTags(c *action.Call, in *sns.ListTagsForResourceRequest) (*sns.ListTags
 	if err != nil {
 		return nil, err
 	}
-	out := &sns.ListTagsForResourceResponse{Tags: []*sns.Tag{}}
-	for _, key := range slices.Sorted(maps.Keys(t.Tags)) {
-		out.Tags = append(out.Tags, &sns.Tag{Key: &key, Value: new(t.Tags[key])})
-	}
-	return out, nil
+	tags := kit.TagList(t.Tags, func(key, value *string) *sns.Tag { return &sns.Tag{Key: key, Value: value} })
+	return &sns.ListTagsForResourceResponse{Tags: tags}, nil
 }

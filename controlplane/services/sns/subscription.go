@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -137,11 +137,9 @@ func shown(s *model.Subscription) string {
 }
 
 func listing(c *action.Call, of string, all iter.Seq[*model.Subscription], token *string) ([]*sns.Subscription, *string, error) {
-	p, err := page(c, of, token)
-	if err != nil {
-		return nil, nil, err
-	}
-	rows, next := wire.Take(p, all, func(s *model.Subscription) string { return s.ID }, func(*model.Subscription) bool { return true })
+	rows, next, err := kit.Page(c, pager, nil, token, kit.Listing[*model.Subscription]{
+		Name: of, Rows: all, Key: func(s *model.Subscription) string { return s.ID },
+	})
 	out := []*sns.Subscription{}
 	for _, s := range rows {
 		x := &sns.Subscription{SubscriptionArn: &s.ID, Owner: &s.Account, Protocol: &s.Protocol, Endpoint: new(shown(s)), TopicArn: &s.Topic}
@@ -150,7 +148,7 @@ func listing(c *action.Call, of string, all iter.Seq[*model.Subscription], token
 		}
 		out = append(out, x)
 	}
-	return out, next, nil
+	return out, next, err
 }
 
 func listSubscriptions(c *action.Call, in *sns.ListSubscriptionsInput) (*sns.ListSubscriptionsResponse, error) {
