@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -29,17 +29,18 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 	if err != nil {
 		return nil, err
 	}
-	p, err := page(c, "DescribeParameters", 50, in.MaxResults, in.NextToken)
+	found, next, err := kit.Page(c, pager(50), in.MaxResults, in.NextToken, kit.Listing[*model.Parameter]{
+		Name: "DescribeParameters", Rows: rows(c, ""), Key: func(p *model.Parameter) string { return p.Name },
+		Match: func(p *model.Parameter) bool { return !ptr.Val(in.Shared) && match(p) != nil },
+	})
 	if err != nil {
 		return nil, err
 	}
-	found, next := wire.Take(p, rows(c, "", p.After()), func(p *model.Parameter) string { return p.Name },
-		func(p *model.Parameter) bool { return !ptr.Val(in.Shared) && match(p) != nil })
 	out := &ssm.DescribeParametersResult{Parameters: []*ssm.ParameterMetadata{}, NextToken: next}
 	for _, p := range found {
 		v := store.ParameterVersions.Get(c, versionID(p, p.Newest))
 		out.Parameters = append(out.Parameters, &ssm.ParameterMetadata{
-			Name: &p.Name, ARN: new(arn(p.Account, p.Region, p.Name)), Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By,
+			Name: &p.Name, ARN: new(parameterARN(p.Account, p.Region, p.Name)), Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By,
 			Description: ptr.NonZero(v.Description), AllowedPattern: ptr.NonZero(v.Pattern), Version: new(int64(v.Number)), Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
 		})
 	}

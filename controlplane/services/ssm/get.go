@@ -8,18 +8,26 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// Value returns what a parameter says, the caller's own or a public one. It may be called with a
-// version or label, as in name:3.
-func (a *API) Value(c *action.Call, said string) (string, error) {
-	p, err := a.get(c, said)
+// Value returns a parameter's value for another service. The reference may have a version or label, as in name:3.
+// The caller needs ssm:GetParameters, unless the parameter is public. A SecureString needs no permission on a key,
+// because its key is always the managed alias/aws/ssm.
+func (a *API) Value(c *action.Call, reference string) (string, error) {
+	if name, _ := split(c, reference); !strings.HasPrefix(name, publicRoot) {
+		res := parameter(c, reference)
+		res.Action = "ssm:GetParameters"
+		if err := a.env.Require(c, res); err != nil { // before the lookup, so that a refusal does not reveal whether it exists
+			return "", err
+		}
+	}
+	p, err := a.get(c, reference)
 	if err != nil {
 		return "", err
 	}
@@ -27,19 +35,19 @@ func (a *API) Value(c *action.Call, said string) (string, error) {
 }
 
 // get returns a parameter as answers have it.
-func (a *API) get(c *action.Call, said string) (*ssm.Parameter, error) {
-	name, selector := split(c, said)
+func (a *API) get(c *action.Call, reference string) (*ssm.Parameter, error) {
+	name, selector := split(c, reference)
 	if strings.HasPrefix(name, publicRoot) {
 		for p := range a.published(c, name) {
 			if *p.Name == name && selector == "" {
 				return p, nil
 			}
 		}
-		return nil, notFound(said)
+		return nil, notFound(reference)
 	}
 	p := find(c, name)
 	if p == nil {
-		return nil, notFound(said)
+		return nil, notFound(reference)
 	}
 	v, err := version(c, p, selector)
 	if err != nil {
@@ -55,7 +63,7 @@ func (a *API) get(c *action.Call, said string) (*ssm.Parameter, error) {
 func toParameter(p *model.Parameter, v *model.ParameterVersion) *ssm.Parameter {
 	return &ssm.Parameter{
 		Name: &p.Name, Type: &p.Type, Value: &v.Value, Version: new(int64(v.Number)), LastModifiedDate: &v.Written,
-		ARN: new(arn(p.Account, p.Region, p.Name)), DataType: &v.DataType,
+		ARN: new(parameterARN(p.Account, p.Region, p.Name)), DataType: &v.DataType,
 	}
 }
 
@@ -91,13 +99,13 @@ func (a *API) getParameter(c *action.Call, in *ssm.GetParameterRequest) (*ssm.Ge
 func (a *API) getParameters(c *action.Call, in *ssm.GetParametersRequest) (*ssm.GetParametersResult, error) {
 	out := &ssm.GetParametersResult{Parameters: []*ssm.Parameter{}, InvalidParameters: []string{}}
 	seen := map[string]bool{}
-	for _, said := range in.Names {
-		if seen[said] {
+	for _, reference := range in.Names {
+		if seen[reference] {
 			continue
 		}
-		seen[said] = true
-		if p, err := a.get(c, said); err != nil {
-			out.InvalidParameters = append(out.InvalidParameters, said)
+		seen[reference] = true
+		if p, err := a.get(c, reference); err != nil {
+			out.InvalidParameters = append(out.InvalidParameters, reference)
 		} else {
 			out.Parameters = append(out.Parameters, veiled(p, in.WithDecryption))
 		}
@@ -105,28 +113,13 @@ func (a *API) getParameters(c *action.Call, in *ssm.GetParametersRequest) (*ssm.
 	return out, nil
 }
 
-// rows yields the caller's parameters whose names begin with a prefix, in the order of their
-// names, from one on.
-func rows(c *action.Call, prefix, from string) iter.Seq[*model.Parameter] {
-	own := store.Key(c.Account, c.Region, "")
-	return func(yield func(*model.Parameter) bool) {
-		for p := range store.Parameters.From(c, own+max(prefix, from)) {
-			if !strings.HasPrefix(p.ID, own+prefix) || !yield(p) {
-				return
-			}
-		}
-	}
+// rows yields the caller's parameters whose names begin with a prefix, in the order of their names.
+func rows(c *action.Call, prefix string) iter.Seq[*model.Parameter] {
+	return store.Parameters.Prefix(c, "id", store.Key(c.Account, c.Region, prefix))
 }
 
-// scope is what a page's token is good for.
-func scope(c *action.Call, name string) string { return store.Key(name, c.Account, c.Region) }
-
-// page reads a request's pagination; a page has most rows if the request does not say.
-func page(c *action.Call, name string, most int64, size *int64, token *string) (wire.Page, error) {
-	if size == nil {
-		size = &most
-	}
-	return wire.PageLimits{Min: 1, Max: most}.Page(scope(c, name), 0, size, token)
+func pager(most int64) kit.Pager {
+	return kit.Pager{Max: most, Invalid: "ValidationException", BadToken: "InvalidNextToken"}
 }
 
 // under reports whether a name is below a path, which ends in a slash; without recursion, right
@@ -141,41 +134,33 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 		return nil, invalid("The parameter path %q must begin with a slash.", apierr.Clip(*in.Path))
 	}
 	path := strings.TrimSuffix(*in.Path, "/") + "/"
-	p, err := page(c, "GetParametersByPath "+path, 10, in.MaxResults, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
 	match, err := compile(c, in.ParameterFilters, "Type", "KeyId", "Label", "DataType")
 	if err != nil {
 		return nil, err
 	}
-	all := a.below(c, path, p.After(), match)
+	listing, recursive := "GetParametersByPath "+path, ptr.Val(in.Recursive)
+	out := &ssm.GetParametersByPathResult{Parameters: []*ssm.Parameter{}}
 	if strings.HasPrefix(path, publicRoot) {
-		all = a.published(c, path)
+		found, next, err := kit.Page(c, pager(10), in.MaxResults, in.NextToken, kit.Listing[*ssm.Parameter]{
+			Name: listing, Rows: a.published(c, path), Key: func(p *ssm.Parameter) string { return *p.Name },
+			Match: func(p *ssm.Parameter) bool { return under(path, *p.Name, recursive) },
+		})
+		out.Parameters, out.NextToken = append(out.Parameters, found...), next
+		return out, err
 	}
-	found, next := wire.Take(p, all, func(p *ssm.Parameter) string { return *p.Name }, func(p *ssm.Parameter) bool { return under(path, *p.Name, ptr.Val(in.Recursive)) })
-	if found == nil {
-		found = []*ssm.Parameter{}
-	}
-	for i := range found {
-		found[i] = veiled(found[i], in.WithDecryption)
-	}
-	return &ssm.GetParametersByPathResult{Parameters: found, NextToken: next}, nil
-}
-
-// below yields the caller's parameters below a path, with the version that a filter chooses.
-func (a *API) below(c *action.Call, path, after string, match filter) iter.Seq[*ssm.Parameter] {
 	prefix := path
 	if path == "/" {
 		prefix = "" // names without a slash are below it too
 	}
-	return func(yield func(*ssm.Parameter) bool) {
-		for p := range rows(c, prefix, after) {
-			if v := match(p); v != nil && !yield(toParameter(p, v)) {
-				return
-			}
-		}
+	found, next, err := kit.Page(c, pager(10), in.MaxResults, in.NextToken, kit.Listing[*model.Parameter]{
+		Name: listing, Rows: rows(c, prefix), Key: func(p *model.Parameter) string { return p.Name },
+		Match: func(p *model.Parameter) bool { return under(path, p.Name, recursive) && match(p) != nil },
+	})
+	for _, p := range found {
+		out.Parameters = append(out.Parameters, veiled(toParameter(p, match(p)), in.WithDecryption))
 	}
+	out.NextToken = next
+	return out, err
 }
 
 func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryRequest) (*ssm.GetParameterHistoryResult, error) {
@@ -184,11 +169,13 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 	if p == nil {
 		return nil, notFound(*in.Name)
 	}
-	pg, err := page(c, "GetParameterHistory "+p.Name, 50, in.MaxResults, in.NextToken)
+	found, next, err := kit.Page(c, pager(50), in.MaxResults, in.NextToken, kit.Listing[*model.ParameterVersion]{
+		Name: "GetParameterHistory " + p.Name, Rows: store.ParameterVersions.Prefix(c, "id", versions(p)),
+		Key: func(v *model.ParameterVersion) string { return v.ID },
+	})
 	if err != nil {
 		return nil, err
 	}
-	found, next := wire.Take(pg, store.ParameterVersions.Prefix(c, "id", versions(p)), func(v *model.ParameterVersion) string { return v.ID }, func(*model.ParameterVersion) bool { return true })
 	out := &ssm.GetParameterHistoryResult{Parameters: []*ssm.ParameterHistory{}, NextToken: next}
 	for _, v := range found {
 		labels := v.Labels

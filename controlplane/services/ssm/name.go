@@ -7,11 +7,10 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // The limits on names (Systems Manager user guide, "Parameter name requirements and
@@ -42,25 +41,25 @@ func checkName(name string) error {
 	return nil
 }
 
-// arn names a parameter as policies do.
-func arn(account, region, name string) string {
-	return "arn:aws:ssm:" + region + ":" + account + ":parameter/" + strings.TrimPrefix(name, "/")
+// parameterARN returns the ARN of a parameter. A public parameter has no account.
+func parameterARN(account, region, name string) string {
+	return arn.Of("ssm", region, account, "parameter/"+strings.TrimPrefix(name, "/"))
 }
 
 // split takes the version or label off what a client calls a parameter, and makes a name of an
 // ARN. Another account's parameter has no name here.
-func split(c *action.Call, said string) (name, selector string) {
-	if rest, ok := strings.CutPrefix(said, arn(c.Account, c.Region, "")); ok {
+func split(c *action.Call, reference string) (name, selector string) {
+	if rest, ok := strings.CutPrefix(reference, parameterARN(c.Account, c.Region, "")); ok {
 		name, selector, _ = strings.Cut(rest, ":")
 		if find(c, name) == nil { // an ARN does not tell whether the name begins with a slash
 			name = "/" + name
 		}
 		return name, selector
 	}
-	if strings.HasPrefix(said, "arn:") {
+	if arn.Is(reference) {
 		return "", ""
 	}
-	name, selector, _ = strings.Cut(said, ":")
+	name, selector, _ = strings.Cut(reference, ":")
 	return name, selector
 }
 
@@ -73,8 +72,8 @@ func versionID(p *model.Parameter, number int) string {
 	return store.Key(p.ID, fmt.Sprintf("%010d", number))
 }
 
-func notFound(said string) error {
-	return apierr.New("ParameterNotFound", "Parameter %s not found.", apierr.Clip(said))
+func notFound(reference string) error {
+	return apierr.New("ParameterNotFound", "Parameter %s not found.", apierr.Clip(reference))
 }
 
 // version returns a parameter's version by its number or label; without a selector that is the
@@ -98,33 +97,11 @@ func version(c *action.Call, p *model.Parameter, selector string) (*model.Parame
 	return v, nil
 }
 
-// registerResources says for policies which parameters a request names.
-func registerResources(r *wire.Registry[*action.Call]) {
-	of := func(c *action.Call, names ...string) (out []wire.Resource) {
-		for _, said := range names {
-			name, _ := split(c, said)
-			res := wire.Resource{ARN: arn(c.Account, c.Region, name), Keys: map[string][]string{}}
-			if p := find(c, name); p != nil {
-				for k, v := range p.Tags {
-					res.Keys["aws:ResourceTag/"+k] = []string{v}
-				}
-			}
-			out = append(out, res)
-		}
-		return out
+// twin returns the parameter whose name differs from a name only in the leading slash, or nil. The two have one ARN,
+// so PutParameter does not create such a pair, but older releases did.
+func twin(c *action.Call, name string) *model.Parameter {
+	if bare, ok := strings.CutPrefix(name, "/"); ok {
+		return find(c, bare)
 	}
-	wire.Resources(r, "ssm:PutParameter", func(c *action.Call, in *ssm.PutParameterRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:GetParameter", func(c *action.Call, in *ssm.GetParameterRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:GetParameters", func(c *action.Call, in *ssm.GetParametersRequest) []wire.Resource { return of(c, in.Names...) })
-	wire.Resources(r, "ssm:GetParametersByPath", func(c *action.Call, in *ssm.GetParametersByPathRequest) []wire.Resource { return of(c, *in.Path) })
-	wire.Resources(r, "ssm:GetParameterHistory", func(c *action.Call, in *ssm.GetParameterHistoryRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:DeleteParameter", func(c *action.Call, in *ssm.DeleteParameterRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:DeleteParameters", func(c *action.Call, in *ssm.DeleteParametersRequest) []wire.Resource { return of(c, in.Names...) })
-	wire.Resources(r, "ssm:LabelParameterVersion", func(c *action.Call, in *ssm.LabelParameterVersionRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:UnlabelParameterVersion", func(c *action.Call, in *ssm.UnlabelParameterVersionRequest) []wire.Resource { return of(c, *in.Name) })
-	wire.Resources(r, "ssm:AddTagsToResource", func(c *action.Call, in *ssm.AddTagsToResourceRequest) []wire.Resource { return of(c, *in.ResourceId) })
-	wire.Resources(r, "ssm:RemoveTagsFromResource", func(c *action.Call, in *ssm.RemoveTagsFromResourceRequest) []wire.Resource {
-		return of(c, *in.ResourceId)
-	})
-	wire.Resources(r, "ssm:ListTagsForResource", func(c *action.Call, in *ssm.ListTagsForResourceRequest) []wire.Resource { return of(c, *in.ResourceId) })
+	return find(c, "/"+name)
 }

@@ -44,7 +44,7 @@ func (a *API) published(c *action.Call, prefix string) iter.Seq[*ssm.Parameter] 
 			i := newest[name]
 			p := &ssm.Parameter{
 				Name: &name, Type: new(ssm.ParameterTypeString), Value: &i.ID, Version: new(int64(1)), LastModifiedDate: &i.Created,
-				ARN: new(arn("", c.Region, name)), DataType: new(dataImage),
+				ARN: new(parameterARN("", c.Region, name)), DataType: new(dataImage),
 			}
 			if !yield(p) {
 				return

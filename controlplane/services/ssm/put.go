@@ -3,7 +3,6 @@ package ssm
 import (
 	"regexp"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
@@ -36,6 +35,8 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 	switch {
 	case p == nil && in.Type == nil:
 		return nil, invalid("A parameter type is required when you create a parameter.")
+	case p == nil && twin(c, *in.Name) != nil:
+		return nil, apierr.New("ParameterAlreadyExists", "The parameter %s already exists and has the same ARN. Use that name.", twin(c, *in.Name).Name)
 	case p == nil:
 		if n := store.Parameters.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxParameters {
 			return nil, apierr.New("ParameterLimitExceeded", "You have %d parameters in this region, which is the most that an account may have. Delete those that you don't need.", n)
@@ -61,7 +62,7 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 		return nil, err
 	}
 	v.ID = versionID(p, v.Number)
-	if next.Tags, err = withTags(p.Tags, in.Tags); err != nil {
+	if next.Tags, err = tagRule.Add(p.Tags, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	if err := forget(c, &next); err != nil {
@@ -81,17 +82,21 @@ func unsupported(in *ssm.PutParameterRequest, kind string) error {
 		return invalid("KeyId is required for SecureString type parameter only.")
 	case in.KeyId != nil && *in.KeyId != ownKey && !strings.HasSuffix(*in.KeyId, ":"+ownKey):
 		return apierr.New("InvalidKeyId", "Parameters are sealed by the cloud's own key, %s, and not by %s. Leave KeyId out.", ownKey, apierr.Clip(*in.KeyId))
-	case in.Policies != nil && *in.Policies != "[]" && *in.Policies != "{}":
+	case hasPolicies(in):
 		return invalid("Parameter policies are not supported yet. Leave Policies out.")
 	}
 	return nil
+}
+
+func hasPolicies(in *ssm.PutParameterRequest) bool {
+	return in.Policies != nil && *in.Policies != "[]" && *in.Policies != "{}"
 }
 
 // newVersion makes the row of a value. What the request leaves out is as it was.
 func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.ParameterVersion, number int) (*model.ParameterVersion, error) {
 	v := &model.ParameterVersion{
 		Number: number, Value: *in.Value, Written: c.Now(), By: c.Actor,
-		Description: or(in.Description, was.Description), Pattern: or(in.AllowedPattern, was.Pattern), DataType: or(in.DataType, was.DataType),
+		Description: ptr.Or(in.Description, was.Description), Pattern: ptr.Or(in.AllowedPattern, was.Pattern), DataType: ptr.Or(in.DataType, was.DataType),
 	}
 	if v.Value == "" {
 		return nil, invalid("The value of a parameter must not be empty.")
@@ -114,13 +119,6 @@ func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.Paramete
 		return nil, invalid("The data type %q is not supported. It can be %s or %s.", apierr.Clip(v.DataType), dataText, dataImage)
 	}
 	return v, nil
-}
-
-func or(said *string, was string) string {
-	if said != nil {
-		return *said
-	}
-	return was
 }
 
 // tier returns the tier of a value. Advanced parameters do not become standard ones again.
@@ -164,22 +162,4 @@ func forget(c *action.Call, p *model.Parameter) error {
 			"Version %d, the oldest version, can't be deleted because it has a label associated with it. Move the label to another version of the parameter, and try again.", p.Name, oldest.Number)
 	}
 	return store.ParameterVersions.Delete(c.Tx, oldest.ID)
-}
-
-// withTags returns tags with some more.
-func withTags(tags model.Tags, more []*ssm.Tag) (model.Tags, error) {
-	out := tags.Clone()
-	for _, t := range more {
-		if *t.Key == "" || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return nil, invalid("The tag key %q is not valid: it must not be empty, nor begin with aws:.", apierr.Clip(*t.Key))
-		}
-		if utf8.RuneCountInString(*t.Key) > 128 || utf8.RuneCountInString(*t.Value) > 256 {
-			return nil, invalid("The tag %q is too long: its key may have 128 characters, its value 256.", apierr.Clip(*t.Key))
-		}
-		out[*t.Key] = *t.Value
-	}
-	if len(out) > 50 {
-		return nil, apierr.New("TooManyTagsError", "The parameter would have %d tags. The most that it may have is 50.", len(out))
-	}
-	return out, nil
 }

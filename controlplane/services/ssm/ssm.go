@@ -16,7 +16,10 @@ type API struct{ env *kit.Env }
 func New(env *kit.Env) kit.Service {
 	a := &API{env}
 	env.Parameter = a.Value
-	return kit.Service{API: ssm.Service, Register: a.register, Sensitive: map[string]string{"PutParameter": "Value"}}
+	return kit.Service{
+		API: ssm.Service, Register: a.register, Tags: tagsOf, TagKey: tagKey,
+		Sensitive: map[string]string{"PutParameter": "Value"},
+	}
 }
 
 func (a *API) register(r *kit.Registry) {
@@ -34,7 +37,7 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "AddTagsToResource", Mutates: true, Resource: parameter, Partial: "of parameters alone"}, a.addTags)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "RemoveTagsFromResource", Mutates: true, Resource: parameter, Partial: "of parameters alone"}, a.removeTags)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "ListTagsForResource", Resource: parameter, Partial: "of parameters alone"}, a.listTags)
-	registerResources(r)
+	r.ResourcesOf("ssm", resources)
 }
 
 func invalid(format string, args ...any) error {

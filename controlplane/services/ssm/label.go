@@ -1,7 +1,6 @@
 package ssm
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,43 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
-
-func remove(c *action.Call, said string) (found bool, err error) {
-	name, selector := split(c, said)
-	p := find(c, name)
-	if p == nil || selector != "" { // a version cannot be deleted
-		return false, nil
-	}
-	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {
-		if err := store.ParameterVersions.Delete(c.Tx, v.ID); err != nil {
-			return false, err
-		}
-	}
-	return true, store.Parameters.Delete(c.Tx, p.ID)
-}
-
-func (a *API) deleteParameter(c *action.Call, in *ssm.DeleteParameterRequest) (*ssm.DeleteParameterResult, error) {
-	found, err := remove(c, *in.Name)
-	if err == nil && !found {
-		err = notFound(*in.Name)
-	}
-	return nil, err
-}
-
-func (a *API) deleteParameters(c *action.Call, in *ssm.DeleteParametersRequest) (*ssm.DeleteParametersResult, error) {
-	out := &ssm.DeleteParametersResult{DeletedParameters: []string{}, InvalidParameters: []string{}}
-	for _, name := range in.Names {
-		switch found, err := remove(c, name); {
-		case err != nil:
-			return nil, err
-		case found:
-			out.DeletedParameters = append(out.DeletedParameters, name)
-		default:
-			out.InvalidParameters = append(out.InvalidParameters, name)
-		}
-	}
-	return out, nil
-}
 
 // maxLabels is how many a version may have.
 const maxLabels = 10
@@ -125,11 +87,11 @@ func (a *API) unlabelParameterVersion(c *action.Call, in *ssm.UnlabelParameterVe
 }
 
 // versionOf returns the version of a parameter with a number, or the newest.
-func versionOf(c *action.Call, said string, number *int64) (*model.Parameter, *model.ParameterVersion, error) {
-	name, _ := split(c, said)
+func versionOf(c *action.Call, reference string, number *int64) (*model.Parameter, *model.ParameterVersion, error) {
+	name, _ := split(c, reference)
 	p := find(c, name)
 	if p == nil {
-		return nil, nil, notFound(said)
+		return nil, nil, notFound(reference)
 	}
 	if number == nil {
 		return p, store.ParameterVersions.Get(c, versionID(p, p.Newest)), nil
@@ -139,54 +101,4 @@ func versionOf(c *action.Call, said string, number *int64) (*model.Parameter, *m
 		return nil, nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version %d of %s. Verify the version and try again.", *number, p.Name)
 	}
 	return p, v, nil
-}
-
-// tagged returns the parameter that a request on tags is about.
-func tagged(c *action.Call, kind, id string) (*model.Parameter, error) {
-	if kind != ssm.ResourceTypeForTaggingParameter {
-		return nil, apierr.New("InvalidResourceType", "The resource type %s is not supported. Only a Parameter has tags here.", kind)
-	}
-	name, _ := split(c, id)
-	p := find(c, name)
-	if p == nil {
-		return nil, apierr.New("InvalidResourceId", "The resource ID %s is not valid. Verify that you entered the correct ID and try again.", apierr.Clip(id))
-	}
-	return p, nil
-}
-
-func (a *API) addTags(c *action.Call, in *ssm.AddTagsToResourceRequest) (*ssm.AddTagsToResourceResult, error) {
-	p, err := tagged(c, *in.ResourceType, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	next := *p
-	if next.Tags, err = withTags(p.Tags, in.Tags); err != nil {
-		return nil, err
-	}
-	return nil, store.Parameters.Put(c.Tx, &next)
-}
-
-func (a *API) removeTags(c *action.Call, in *ssm.RemoveTagsFromResourceRequest) (*ssm.RemoveTagsFromResourceResult, error) {
-	p, err := tagged(c, *in.ResourceType, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	next := *p
-	next.Tags = p.Tags.Clone()
-	for _, k := range in.TagKeys {
-		delete(next.Tags, k)
-	}
-	return nil, store.Parameters.Put(c.Tx, &next)
-}
-
-func (a *API) listTags(c *action.Call, in *ssm.ListTagsForResourceRequest) (*ssm.ListTagsForResourceResult, error) {
-	p, err := tagged(c, *in.ResourceType, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	out := &ssm.ListTagsForResourceResult{TagList: []*ssm.Tag{}}
-	for _, k := range slices.Sorted(maps.Keys(p.Tags)) {
-		out.TagList = append(out.TagList, &ssm.Tag{Key: &k, Value: new(p.Tags[k])})
-	}
-	return out, nil
 }

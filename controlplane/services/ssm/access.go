@@ -1,0 +1,91 @@
+package ssm
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// parameter returns what policies see of a name, an ARN or a path. A version or label does not change the resource.
+func parameter(c *action.Call, reference string) wire.Resource {
+	name, _ := split(c, reference)
+	if strings.HasPrefix(name+"/", publicRoot) {
+		return wire.Resource{ARN: parameterARN("", c.Region, name)}
+	}
+	res := wire.Resource{ARN: parameterARN(c.Account, c.Region, name)}
+	if p := find(c, name); p != nil && twin(c, name) != nil { // the ARN is ambiguous, so tagsOf cannot answer
+		res.Keys = map[string][]string{}
+		for key, value := range p.Tags {
+			res.Keys["aws:ResourceTag/"+key], res.Keys[tagKey+"/"+key] = []string{value}, []string{value}
+		}
+	}
+	return res
+}
+
+const tagKey = "ssm:resourceTag"
+
+// tagsOf implements kit.Service.Tags.
+func tagsOf(c *action.Call, a arn.ARN) model.Tags {
+	name, _ := split(c, a.String())
+	if p := find(c, name); p != nil && twin(c, name) == nil {
+		return p.Tags
+	}
+	return nil
+}
+
+func parameters(c *action.Call, references ...string) (out []wire.Resource) {
+	for _, reference := range references {
+		out = append(out, parameter(c, reference))
+	}
+	return out
+}
+
+// resources returns the resources of a request.
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	switch in := in.(type) {
+	case *ssm.PutParameterRequest:
+		return putResources(c, in)
+	case *ssm.GetParametersByPathRequest: // as at AWS, only the path is authorized, not the parameters below it
+		return []wire.Resource{parameter(c, *in.Path).With("ssm:Recursive", strconv.FormatBool(ptr.Val(in.Recursive)))}
+	case *ssm.GetParameterRequest:
+		return parameters(c, *in.Name)
+	case *ssm.GetParametersRequest:
+		return parameters(c, in.Names...)
+	case *ssm.GetParameterHistoryRequest:
+		return parameters(c, *in.Name)
+	case *ssm.DeleteParameterRequest:
+		return parameters(c, *in.Name)
+	case *ssm.DeleteParametersRequest:
+		return parameters(c, in.Names...)
+	case *ssm.LabelParameterVersionRequest:
+		return parameters(c, *in.Name)
+	case *ssm.UnlabelParameterVersionRequest:
+		return parameters(c, *in.Name)
+	case *ssm.AddTagsToResourceRequest:
+		return parameters(c, *in.ResourceId)
+	case *ssm.RemoveTagsFromResourceRequest:
+		return parameters(c, *in.ResourceId)
+	case *ssm.ListTagsForResourceRequest:
+		return parameters(c, *in.ResourceId)
+	}
+	return nil
+}
+
+func putResources(c *action.Call, in *ssm.PutParameterRequest) []wire.Resource {
+	res := parameter(c, *in.Name)
+	out := []wire.Resource{
+		res.With("ssm:Overwrite", strconv.FormatBool(ptr.Val(in.Overwrite))).With("ssm:Policies", strconv.FormatBool(hasPolicies(in))),
+	}
+	if len(in.Tags) > 0 {
+		res.Action = "ssm:AddTagsToResource"
+		out = append(out, res)
+	}
+	return append(out, kit.UseKey(c, ptr.Val(in.KeyId), "ssm", "Encrypt")...)
+}

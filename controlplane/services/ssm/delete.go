@@ -1,0 +1,44 @@
+package ssm
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+func remove(c *action.Call, reference string) (found bool, err error) {
+	name, selector := split(c, reference)
+	p := find(c, name)
+	if p == nil || selector != "" { // a version cannot be deleted
+		return false, nil
+	}
+	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {
+		if err := store.ParameterVersions.Delete(c.Tx, v.ID); err != nil {
+			return false, err
+		}
+	}
+	return true, store.Parameters.Delete(c.Tx, p.ID)
+}
+
+func (a *API) deleteParameter(c *action.Call, in *ssm.DeleteParameterRequest) (*ssm.DeleteParameterResult, error) {
+	found, err := remove(c, *in.Name)
+	if err == nil && !found {
+		err = notFound(*in.Name)
+	}
+	return nil, err
+}
+
+func (a *API) deleteParameters(c *action.Call, in *ssm.DeleteParametersRequest) (*ssm.DeleteParametersResult, error) {
+	out := &ssm.DeleteParametersResult{DeletedParameters: []string{}, InvalidParameters: []string{}}
+	for _, name := range in.Names {
+		switch found, err := remove(c, name); {
+		case err != nil:
+			return nil, err
+		case found:
+			out.DeletedParameters = append(out.DeletedParameters, name)
+		default:
+			out.InvalidParameters = append(out.InvalidParameters, name)
+		}
+	}
+	return out, nil
+}
