@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -111,7 +112,9 @@ func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest
 	}
 	key := func(f *logs.MetricFilter) string { return store.Key(*f.FilterName, *f.LogGroupName) }
 	slices.SortFunc(all, func(a, b *logs.MetricFilter) int { return strings.Compare(key(a), key(b)) })
-	rows, next, err := page(store.Key(c.Account, c.Region, "filters"), in.Limit, in.NextToken, slices.Values(all), key, func(*logs.MetricFilter) bool { return true })
+	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[*logs.MetricFilter]{
+		Name: "DescribeMetricFilters", Rows: slices.Values(all), Key: key,
+	})
 	return &logs.DescribeMetricFiltersResponse{MetricFilters: append([]*logs.MetricFilter{}, rows...), NextToken: next}, err
 }
 
@@ -200,14 +203,14 @@ func describeSubscriptionFilters(c *action.Call, in *logs.DescribeSubscriptionFi
 	if err != nil {
 		return nil, err
 	}
-	rows, next, err := page(store.Key(g.ID, "subscriptions"), in.Limit, in.NextToken, slices.Values(subscriptionsOf(g)), func(s model.LogSubscription) string { return s.Name },
-		func(s model.LogSubscription) bool { return strings.HasPrefix(s.Name, ptr.Val(in.FilterNamePrefix)) })
+	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[model.LogSubscription]{
+		Name: store.Key(g.ID, "subscriptions"), Rows: slices.Values(subscriptionsOf(g)), Key: func(s model.LogSubscription) string { return s.Name },
+		Match: func(s model.LogSubscription) bool { return strings.HasPrefix(s.Name, ptr.Val(in.FilterNamePrefix)) },
+	})
 	out := &logs.DescribeSubscriptionFiltersResponse{SubscriptionFilters: []*logs.SubscriptionFilter{}, NextToken: next}
 	for _, s := range rows {
 		x := &logs.SubscriptionFilter{FilterName: &s.Name, LogGroupName: &g.Name, FilterPattern: &s.Pattern, DestinationArn: &s.Destination, Distribution: new("ByLogStream"), CreationTime: new(s.Created.UnixMilli())}
-		if s.Role != "" {
-			x.RoleArn = &s.Role
-		}
+		x.RoleArn = ptr.NonZero(s.Role)
 		out.SubscriptionFilters = append(out.SubscriptionFilters, x)
 	}
 	return out, err

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"crypto/rand"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,7 +21,6 @@ import (
 const (
 	maxGroups  = 5000
 	maxStreams = 50_000
-	maxTags    = 50
 )
 
 var (
@@ -60,14 +59,11 @@ func createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs.CreateLo
 	case store.LogGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceededException", "The account has %d log groups, which is the most that it may have.", maxGroups)
 	}
-	return nil, putGroup(c, &model.LogGroup{ID: rand.Text(), Owned: c.Owner(), Name: *in.LogGroupName, Created: c.Now(), Tags: in.Tags})
-}
-
-func putGroup(c *action.Call, g *model.LogGroup) error {
-	if len(g.Tags) > maxTags {
-		return apierr.New("TooManyTagsException", "A log group has %d tags at most.", maxTags)
+	tags, err := tagRule.Add(nil, in.RequestTags())
+	if err != nil {
+		return nil, err
 	}
-	return store.LogGroups.Put(c.Tx, g)
+	return nil, store.LogGroups.Put(c.Tx, &model.LogGroup{ID: rand.Text(), Owned: c.Owner(), Name: *in.LogGroupName, Created: c.Now(), Tags: tags})
 }
 
 func changeGroup(c *action.Call, name *string, change func(*model.LogGroup)) error {
@@ -76,9 +72,8 @@ func changeGroup(c *action.Call, name *string, change func(*model.LogGroup)) err
 		return err
 	}
 	next := *g
-	next.Tags = g.Tags.Clone()
 	change(&next)
-	return putGroup(c, &next)
+	return store.LogGroups.Put(c.Tx, &next)
 }
 
 func putRetention(c *action.Call, in *logs.PutRetentionPolicyRequest) (*logs.PutRetentionPolicyResult, error) {
@@ -93,13 +88,19 @@ func deleteRetention(c *action.Call, in *logs.DeleteRetentionPolicyRequest) (*lo
 }
 
 func tag(c *action.Call, in *logs.TagResourceRequest) (*logs.TagResourceResult, error) {
-	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) { maps.Copy(g.Tags, in.Tags) })
+	g, err := groupNamed(c, in.ResourceArn)
+	if err != nil {
+		return nil, err
+	}
+	next := *g
+	if next.Tags, err = tagRule.Add(g.Tags, in.RequestTags()); err != nil {
+		return nil, err
+	}
+	return nil, store.LogGroups.Put(c.Tx, &next)
 }
 
 func untag(c *action.Call, in *logs.UntagResourceRequest) (*logs.UntagResourceResult, error) {
-	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) {
-		maps.DeleteFunc(g.Tags, func(k, _ string) bool { return slices.Contains(in.TagKeys, k) })
-	})
+	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) { g.Tags = tagRule.Remove(g.Tags, in.RemovedTagKeys()) })
 }
 
 func listTags(c *action.Call, in *logs.ListTagsForResourceRequest) (*logs.ListTagsForResourceResponse, error) {
@@ -130,8 +131,10 @@ func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLo
 
 func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) (*logs.DescribeLogGroupsResponse, error) {
 	prefix := store.Key(c.Account, c.Region, ptr.Val(in.LogGroupNamePrefix))
-	rows, next, err := page(prefix, in.Limit, in.NextToken, store.LogGroups.Prefix(c, "name", prefix), func(g *model.LogGroup) string { return g.Name },
-		func(g *model.LogGroup) bool { return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) })
+	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[*model.LogGroup]{
+		Name: prefix, Rows: store.LogGroups.Prefix(c, "name", prefix), Key: func(g *model.LogGroup) string { return g.Name },
+		Match: func(g *model.LogGroup) bool { return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) },
+	})
 	out := &logs.DescribeLogGroupsResponse{LogGroups: []*logs.LogGroup{}, NextToken: next}
 	for _, g := range rows {
 		x := &logs.LogGroup{
@@ -203,7 +206,9 @@ func (a *api) describeStreams(c *action.Call, in *logs.DescribeLogStreamsRequest
 		keys[s.ID] = string(key)
 	}
 	slices.SortFunc(all, func(a, b *model.LogStream) int { return strings.Compare(keys[a.ID], keys[b.ID]) })
-	rows, next, err := page(g.ID, in.Limit, in.NextToken, slices.Values(all), func(s *model.LogStream) string { return keys[s.ID] }, func(*model.LogStream) bool { return true })
+	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[*model.LogStream]{
+		Name: g.ID, Rows: slices.Values(all), Key: func(s *model.LogStream) string { return keys[s.ID] },
+	})
 	out := &logs.DescribeLogStreamsResponse{LogStreams: []*logs.LogStream{}, NextToken: next}
 	for _, s := range rows {
 		x := &logs.LogStream{LogStreamName: &s.Name, CreationTime: new(s.Created.UnixMilli()), Arn: new(g.ARN() + ":log-stream:" + s.Name), StoredBytes: new(int64)}

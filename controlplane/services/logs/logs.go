@@ -5,9 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"iter"
 	"math"
-	"reflect"
 	"strings"
 	"time"
 
@@ -51,7 +49,10 @@ func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, er
 func With(w *Writer) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		w := cmp.Or(w, &Writer{Events: noEvents{}})
-		return kit.Service{API: logs.Service, Register: (&api{w.Events, w}).register, Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"}}
+		return kit.Service{
+			API: logs.Service, Register: (&api{w.Events, w}).register, Tags: tagsOf,
+			Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"},
+		}
 	}
 }
 
@@ -84,28 +85,6 @@ func (a *api) register(r *kit.Registry) {
 	r.ResourcesOf("logs", resources)
 }
 
-// resources names the group or stream of a request. As at AWS a group is asked for as its stream without a name,
-// which the usual ARN in policies, with :* at its end, matches.
-func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	member := func(name string) string {
-		if f := reflect.ValueOf(in).Elem().FieldByName(name); f.IsValid() && !f.IsNil() {
-			return f.Elem().String()
-		}
-		return ""
-	}
-	name := nameIn(c, cmp.Or(member("LogGroupName"), member("LogGroupIdentifier"), member("ResourceArn")))
-	res := wire.Resource{ARN: (&model.LogGroup{Owned: c.Owner(), Name: name}).ARN(), Keys: map[string][]string{}}
-	if member("ResourceArn") == "" {
-		res.ARN += ":log-stream:" + member("LogStreamName")
-	}
-	if g, err := groupNamed(c, &name); err == nil {
-		for k, v := range g.Tags {
-			res.Keys["aws:ResourceTag/"+k] = []string{v}
-		}
-	}
-	return []wire.Resource{res}
-}
-
 // Oldest returns the time of the oldest event that a stream keeps, in milliseconds; one that is gone keeps none.
 func Oldest(r store.Reader, stream string, now time.Time) int64 {
 	s := store.LogStreams.Get(r, stream)
@@ -124,13 +103,9 @@ func invalid(format string, args ...any) error {
 	return apierr.New("InvalidParameterException", format, args...)
 }
 
-func page[R any](scope string, limit *int64, token *string, all iter.Seq[R], key func(R) string, match func(R) bool) ([]R, *string, error) {
-	p, err := wire.PageLimits{Min: 1, Max: 50}.Page(scope, 0, cmp.Or(limit, new(int64(50))), token)
-	if err != nil {
-		return nil, nil, errToken
-	}
-	rows, next := wire.Take(p, all, key, match)
-	return rows, next, nil
-}
+var (
+	pager   = kit.Pager{Max: 50, Invalid: "InvalidParameterException"}
+	tagRule = kit.TagRule{Invalid: "InvalidParameterException", TooMany: "TooManyTagsException"}
+)
 
 var errToken = invalid("The specified nextToken is invalid.")
