@@ -2,7 +2,6 @@ package cloudtrail
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -28,12 +27,12 @@ var (
 func trailID(c *action.Call, name string) string { return store.Key(c.Account, c.Region, name) }
 
 // find returns the caller's trail of a name or an ARN.
-func find(c *action.Call, said string) (*model.Trail, error) {
-	name := strings.TrimPrefix(said, arn(c.Account, c.Region, ""))
+func find(c *action.Call, reference string) (*model.Trail, error) {
+	name := strings.TrimPrefix(reference, c.ARN("cloudtrail", "trail/"))
 	if t := store.Trails.Get(c, trailID(c, name)); t != nil && !strings.Contains(name, "\x1f") {
 		return t, nil
 	}
-	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", apierr.Clip(said), c.Account)
+	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", apierr.Clip(reference), c.Account)
 }
 
 // place is where a trail's objects go, as a request says it.
@@ -68,12 +67,13 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	}
 	t := &model.Trail{
 		ID: trailID(c, *in.Name), Owned: c.Owner(), Name: *in.Name, MultiRegion: ptr.Val(in.IsMultiRegionTrail),
-		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(), Tags: model.Tags{},
+		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(),
 	}
-	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
-	if err := addTo(t.Tags, in.TagsList); err != nil {
+	var err error
+	if t.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	s := toTrail(t)
@@ -84,8 +84,8 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	}, store.Trails.Put(c.Tx, t)
 }
 
-// logTo sets the log group that gets a trail's records too; an empty ARN is none.
-func logTo(c *action.Call, t *model.Trail, group, role *string) error {
+// logTo sets the log group that also receives a trail's records. An empty ARN removes the group.
+func (a *API) logTo(c *action.Call, t *model.Trail, group, role *string) error {
 	if group == nil {
 		return nil
 	}
@@ -93,12 +93,13 @@ func logTo(c *action.Call, t *model.Trail, group, role *string) error {
 	switch {
 	case *group == "":
 		t.LogRole = ""
+		return nil
 	case !c.Knows(5):
 		return store.ErrUpgrading
 	case len(t.LogRole) > 2048 || !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, t.LogGroupName())):
 		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group of this account and region.", apierr.Clip(*group))
 	}
-	return nil
+	return a.requireLogAccess(c, t)
 }
 
 // refuse names what a trail cannot do here.
@@ -124,15 +125,11 @@ func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*c
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(place(next, in.S3BucketName, in.S3KeyPrefix), logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+	if err := cmp.Or(place(next, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
-	if in.IncludeGlobalServiceEvents != nil {
-		next.Global = *in.IncludeGlobalServiceEvents
-	}
-	if in.IsMultiRegionTrail != nil {
-		next.MultiRegion = *in.IsMultiRegionTrail
-	}
+	ptr.Assign(&next.Global, in.IncludeGlobalServiceEvents)
+	ptr.Assign(&next.MultiRegion, in.IsMultiRegionTrail)
 	s := toTrail(next)
 	return &cloudtrail.UpdateTrailResponse{
 		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
@@ -148,7 +145,6 @@ func changed(c *action.Call, name string) (*model.Trail, error) {
 		return nil, err
 	}
 	next := *t
-	next.Tags = t.Tags.Clone()
 	return &next, nil
 }
 
@@ -167,15 +163,13 @@ func ownedTrails(c *action.Call) []*model.Trail {
 
 func toTrail(t *model.Trail) *cloudtrail.Trail {
 	out := &cloudtrail.Trail{
-		Name: &t.Name, S3BucketName: &t.Bucket, IncludeGlobalServiceEvents: &t.Global, IsMultiRegionTrail: &t.MultiRegion, HomeRegion: &t.Region, TrailARN: new(arn(t.Account, t.Region, t.Name)),
+		Name: &t.Name, S3BucketName: &t.Bucket, IncludeGlobalServiceEvents: &t.Global, IsMultiRegionTrail: &t.MultiRegion, HomeRegion: &t.Region, TrailARN: new(trailARN(t)),
 		LogFileValidationEnabled: new(false), HasCustomEventSelectors: new(len(t.Selectors) > 0), HasInsightSelectors: new(false), IsOrganizationTrail: new(false),
 	}
 	if t.LogGroup != "" {
 		out.CloudWatchLogsLogGroupArn, out.CloudWatchLogsRoleArn = &t.LogGroup, &t.LogRole
 	}
-	if t.Prefix != "" {
-		out.S3KeyPrefix = &t.Prefix
-	}
+	out.S3KeyPrefix = ptr.NonZero(t.Prefix)
 	return out
 }
 
@@ -190,7 +184,7 @@ func (a *API) getTrail(c *action.Call, in *cloudtrail.GetTrailRequest) (*cloudtr
 func (a *API) describeTrails(c *action.Call, in *cloudtrail.DescribeTrailsRequest) (*cloudtrail.DescribeTrailsResponse, error) {
 	out := &cloudtrail.DescribeTrailsResponse{TrailList: []*cloudtrail.Trail{}}
 	for _, t := range ownedTrails(c) {
-		if len(in.TrailNameList) == 0 || slices.Contains(in.TrailNameList, t.Name) || slices.Contains(in.TrailNameList, arn(t.Account, t.Region, t.Name)) {
+		if len(in.TrailNameList) == 0 || slices.Contains(in.TrailNameList, t.Name) || slices.Contains(in.TrailNameList, trailARN(t)) {
 			out.TrailList = append(out.TrailList, toTrail(t))
 		}
 	}
@@ -200,7 +194,7 @@ func (a *API) describeTrails(c *action.Call, in *cloudtrail.DescribeTrailsReques
 func (a *API) listTrails(c *action.Call, in *cloudtrail.ListTrailsRequest) (*cloudtrail.ListTrailsResponse, error) {
 	out := &cloudtrail.ListTrailsResponse{Trails: []*cloudtrail.TrailInfo{}} // all fit on a page
 	for t := range store.Trails.Prefix(c, "id", store.Key(c.Account, "")) {
-		out.Trails = append(out.Trails, &cloudtrail.TrailInfo{TrailARN: new(arn(t.Account, t.Region, t.Name)), Name: &t.Name, HomeRegion: &t.Region})
+		out.Trails = append(out.Trails, &cloudtrail.TrailInfo{TrailARN: new(trailARN(t)), Name: &t.Name, HomeRegion: &t.Region})
 	}
 	return out, nil
 }
@@ -235,9 +229,7 @@ func (a *API) getTrailStatus(c *action.Call, in *cloudtrail.GetTrailStatusReques
 		return &t
 	}
 	out := &cloudtrail.GetTrailStatusResponse{IsLogging: &t.Logging, LatestDeliveryTime: at(t.Delivered), StartLoggingTime: at(t.Started), StopLoggingTime: at(t.Stopped)}
-	if t.Fault != "" {
-		out.LatestDeliveryError = &t.Fault
-	}
+	out.LatestDeliveryError = ptr.NonZero(t.Fault)
 	return out, nil
 }
 
@@ -263,7 +255,7 @@ func (a *API) putEventSelectors(c *action.Call, in *cloudtrail.PutEventSelectors
 		}
 		next.Selectors = append(next.Selectors, row)
 	}
-	return &cloudtrail.PutEventSelectorsResponse{TrailARN: new(arn(next.Account, next.Region, next.Name)), EventSelectors: selectors(next)}, store.Trails.Put(c.Tx, next)
+	return &cloudtrail.PutEventSelectorsResponse{TrailARN: new(trailARN(next)), EventSelectors: selectors(next)}, store.Trails.Put(c.Tx, next)
 }
 
 func selectors(t *model.Trail) []*cloudtrail.EventSelector {
@@ -283,57 +275,5 @@ func (a *API) getEventSelectors(c *action.Call, in *cloudtrail.GetEventSelectors
 	if err != nil {
 		return nil, err
 	}
-	return &cloudtrail.GetEventSelectorsResponse{TrailARN: new(arn(t.Account, t.Region, t.Name)), EventSelectors: selectors(t)}, nil
-}
-
-// addTo adds tags to others.
-func addTo(tags model.Tags, more []*cloudtrail.Tag) error {
-	for _, t := range more {
-		if *t.Key == "" || len(*t.Key) > 128 || len(ptr.Val(t.Value)) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return apierr.New("InvalidTagParameterException", "The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
-		}
-		tags[*t.Key] = ptr.Val(t.Value)
-	}
-	if len(tags) > 50 {
-		return apierr.New("TagsLimitExceededException", "The trail would have %d tags. The most that it may have is 50.", len(tags))
-	}
-	return nil
-}
-
-func (a *API) addTags(c *action.Call, in *cloudtrail.AddTagsRequest) (*cloudtrail.AddTagsResponse, error) {
-	next, err := changed(c, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	if err := addTo(next.Tags, in.TagsList); err != nil {
-		return nil, err
-	}
-	return nil, store.Trails.Put(c.Tx, next)
-}
-
-func (a *API) removeTags(c *action.Call, in *cloudtrail.RemoveTagsRequest) (*cloudtrail.RemoveTagsResponse, error) {
-	next, err := changed(c, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	for _, t := range in.TagsList {
-		delete(next.Tags, *t.Key)
-	}
-	return nil, store.Trails.Put(c.Tx, next)
-}
-
-func (a *API) listTags(c *action.Call, in *cloudtrail.ListTagsRequest) (*cloudtrail.ListTagsResponse, error) {
-	out := &cloudtrail.ListTagsResponse{ResourceTagList: []*cloudtrail.ResourceTag{}}
-	for _, id := range in.ResourceIdList {
-		t, err := find(c, id)
-		if err != nil {
-			return nil, err
-		}
-		of := &cloudtrail.ResourceTag{ResourceId: &id, TagsList: []*cloudtrail.Tag{}}
-		for _, key := range slices.Sorted(maps.Keys(t.Tags)) {
-			of.TagsList = append(of.TagsList, &cloudtrail.Tag{Key: &key, Value: new(t.Tags[key])})
-		}
-		out.ResourceTagList = append(out.ResourceTagList, of)
-	}
-	return out, nil
+	return &cloudtrail.GetEventSelectorsResponse{TrailARN: new(trailARN(t)), EventSelectors: selectors(t)}, nil
 }

@@ -1,0 +1,47 @@
+package cloudtrail
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+var tagRule = kit.TagRule{Invalid: "InvalidTagParameterException", TooMany: "TagsLimitExceededException"}
+
+func (a *API) addTags(c *action.Call, in *cloudtrail.AddTagsRequest) (*cloudtrail.AddTagsResponse, error) {
+	next, err := changed(c, *in.ResourceId)
+	if err != nil {
+		return nil, err
+	}
+	if next.Tags, err = tagRule.Add(next.Tags, in.RequestTags()); err != nil {
+		return nil, err
+	}
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) removeTags(c *action.Call, in *cloudtrail.RemoveTagsRequest) (*cloudtrail.RemoveTagsResponse, error) {
+	next, err := changed(c, *in.ResourceId)
+	if err != nil {
+		return nil, err
+	}
+	var keys []string
+	for _, t := range in.TagsList {
+		keys = append(keys, *t.Key)
+	}
+	next.Tags = tagRule.Remove(next.Tags, keys)
+	return nil, store.Trails.Put(c.Tx, next)
+}
+
+func (a *API) listTags(c *action.Call, in *cloudtrail.ListTagsRequest) (*cloudtrail.ListTagsResponse, error) {
+	out := &cloudtrail.ListTagsResponse{ResourceTagList: []*cloudtrail.ResourceTag{}}
+	for _, id := range in.ResourceIdList {
+		t, err := find(c, id)
+		if err != nil {
+			return nil, err
+		}
+		tags := kit.TagList(t.Tags, func(key, value *string) *cloudtrail.Tag { return &cloudtrail.Tag{Key: key, Value: value} })
+		out.ResourceTagList = append(out.ResourceTagList, &cloudtrail.ResourceTag{ResourceId: &id, TagsList: tags})
+	}
+	return out, nil
+}
