@@ -3,8 +3,6 @@
 package eventbridge
 
 import (
-	"strings"
-
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
@@ -20,7 +18,10 @@ type API struct{ env *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: events.Service, Register: (&API{env}).register, Sensitive: map[string]string{"PutTargets": "Arn"}}
+	return kit.Service{
+		API: events.Service, Register: (&API{env}).register, Tags: tagsOf, UnsetKeys: unsetKeys,
+		Sensitive: map[string]string{"PutTargets": "Arn"},
+	}
 }
 
 func (a *API) register(r *kit.Registry) {
@@ -42,7 +43,7 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, spec("TagResource", true, ""), a.tagResource)
 	wire.Handle(r, spec("UntagResource", true, ""), a.untagResource)
 	wire.Handle(r, spec("ListTagsForResource", false, ""), a.listTags)
-	registerResources(r)
+	r.ResourcesOf("events", resources)
 }
 
 func invalid(format string, args ...any) error {
@@ -53,7 +54,7 @@ func notFound(name string) error {
 	return apierr.New("ResourceNotFoundException", "Rule %s does not exist on EventBus default.", apierr.Clip(name))
 }
 
-func arn(c *action.Call, name string) string {
+func ruleARN(c *action.Call, name string) string {
 	return c.ARN("events", "rule/"+name)
 }
 
@@ -75,44 +76,7 @@ func rule(c *action.Call, name string, bus *string) (*model.EventRule, error) {
 		return nil, notFound(name)
 	}
 	next := *r
-	next.Tags = r.Tags.Clone()
 	return &next, nil
 }
 
-// registerResources says for policies which rule a request names.
-func registerResources(r *wire.Registry[*action.Call]) {
-	of := func(c *action.Call, said *string) []wire.Resource {
-		name := strings.TrimPrefix(ptr.Val(said), arn(c, ""))
-		res := wire.Resource{ARN: arn(c, name), Keys: map[string][]string{}}
-		if r := store.EventRules.Get(c, store.Key(c.Account, c.Region, name)); r != nil {
-			for k, v := range r.Tags {
-				res.Keys["aws:ResourceTag/"+k] = []string{v}
-			}
-		}
-		return []wire.Resource{res}
-	}
-	wire.Resources(r, "events:PutRule", func(c *action.Call, in *events.PutRuleRequest) []wire.Resource { return of(c, in.Name) })
-	wire.Resources(r, "events:DescribeRule", func(c *action.Call, in *events.DescribeRuleRequest) []wire.Resource { return of(c, in.Name) })
-	wire.Resources(r, "events:EnableRule", func(c *action.Call, in *events.EnableRuleRequest) []wire.Resource { return of(c, in.Name) })
-	wire.Resources(r, "events:DisableRule", func(c *action.Call, in *events.DisableRuleRequest) []wire.Resource { return of(c, in.Name) })
-	wire.Resources(r, "events:DeleteRule", func(c *action.Call, in *events.DeleteRuleRequest) []wire.Resource { return of(c, in.Name) })
-	wire.Resources(r, "events:PutTargets", func(c *action.Call, in *events.PutTargetsRequest) []wire.Resource { return of(c, in.Rule) })
-	wire.Resources(r, "events:RemoveTargets", func(c *action.Call, in *events.RemoveTargetsRequest) []wire.Resource { return of(c, in.Rule) })
-	wire.Resources(r, "events:ListTargetsByRule", func(c *action.Call, in *events.ListTargetsByRuleRequest) []wire.Resource { return of(c, in.Rule) })
-	wire.Resources(r, "events:TagResource", func(c *action.Call, in *events.TagResourceRequest) []wire.Resource { return of(c, in.ResourceARN) })
-	wire.Resources(r, "events:UntagResource", func(c *action.Call, in *events.UntagResourceRequest) []wire.Resource { return of(c, in.ResourceARN) })
-	wire.Resources(r, "events:ListTagsForResource", func(c *action.Call, in *events.ListTagsForResourceRequest) []wire.Resource {
-		return of(c, in.ResourceARN)
-	})
-	wire.Resources(r, "events:PutEvents", func(c *action.Call, _ *events.PutEventsRequest) []wire.Resource {
-		return []wire.Resource{{ARN: c.ARN("events", "event-bus/default"), Keys: map[string][]string{}}}
-	})
-}
-
-// page is a request's page of a listing that has the account's own rows alone.
-func page(c *action.Call, listing string, limit *int64, token *string) (wire.Page, error) {
-	if limit == nil {
-		limit = new(int64(100))
-	}
-	return wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(listing, c.Account, c.Region), 0, limit, token)
-}
+var pager = kit.Pager{Max: 100, Invalid: "ValidationException", BadToken: "InvalidToken"}

@@ -1,16 +1,15 @@
 package eventbridge
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -63,10 +62,10 @@ func (a *API) putRule(c *action.Call, in *events.PutRuleRequest) (*events.PutRul
 	if err := due(c, r); err != nil {
 		return nil, err
 	}
-	if err := addTags(r.Tags, in.Tags); err != nil {
+	if r.Tags, err = tagRule.Add(r.Tags, in.RequestTags()); err != nil {
 		return nil, err
 	}
-	return &events.PutRuleResponse{RuleArn: new(arn(c, r.Name))}, store.EventRules.Put(c.Tx, r)
+	return &events.PutRuleResponse{RuleArn: new(ruleARN(c, r.Name))}, store.EventRules.Put(c.Tx, r)
 }
 
 // due works out when a rule's schedule is due next.
@@ -84,19 +83,14 @@ func due(c *action.Call, r *model.EventRule) error {
 }
 
 func show(r *model.EventRule) *events.Rule {
-	text := func(s string) *string {
-		if s == "" {
-			return nil
-		}
-		return &s
-	}
 	state := events.RuleStateENABLED
 	if !r.Enabled {
 		state = events.RuleStateDISABLED
 	}
 	return &events.Rule{
-		Name: &r.Name, Arn: new(r.ARNOf("events", "rule/"+r.Name)), EventPattern: text(r.Pattern), ScheduleExpression: text(r.Schedule),
-		Description: text(r.Description), RoleArn: text(r.Role), State: &state, EventBusName: new("default"),
+		Name: &r.Name, Arn: new(r.ARNOf("events", "rule/"+r.Name)), EventPattern: ptr.NonZero(r.Pattern),
+		ScheduleExpression: ptr.NonZero(r.Schedule),
+		Description:        ptr.NonZero(r.Description), RoleArn: ptr.NonZero(r.Role), State: &state, EventBusName: new("default"),
 	}
 }
 
@@ -112,20 +106,24 @@ func (a *API) describeRule(c *action.Call, in *events.DescribeRuleRequest) (*eve
 	}, nil
 }
 
-// rules returns a page of the caller's rules that match.
-func rules(c *action.Call, p wire.Page, match func(*model.EventRule) bool) ([]*model.EventRule, *string) {
-	return wire.Take(p, store.EventRules.Prefix(c, "id", store.Key(c.Account, c.Region, "")), func(r *model.EventRule) string { return r.Name }, match)
+// rules lists the caller's rules that match.
+func rules(c *action.Call, name string, match func(*model.EventRule) bool) kit.Listing[*model.EventRule] {
+	return kit.Listing[*model.EventRule]{
+		Name: name, Rows: store.EventRules.Prefix(c, "id", store.Key(c.Account, c.Region, "")),
+		Key: func(r *model.EventRule) string { return r.Name }, Match: match,
+	}
 }
 
 func (a *API) listRules(c *action.Call, in *events.ListRulesRequest) (*events.ListRulesResponse, error) {
 	if err := onDefault(c, in.EventBusName); err != nil {
 		return nil, err
 	}
-	p, err := page(c, "ListRules", in.Limit, in.NextToken)
+	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, rules(c, "ListRules", func(r *model.EventRule) bool {
+		return strings.HasPrefix(r.Name, ptr.Val(in.NamePrefix))
+	}))
 	if err != nil {
 		return nil, err
 	}
-	found, next := rules(c, p, func(r *model.EventRule) bool { return strings.HasPrefix(r.Name, ptr.Val(in.NamePrefix)) })
 	out := &events.ListRulesResponse{Rules: []*events.Rule{}, NextToken: next}
 	for _, r := range found {
 		out.Rules = append(out.Rules, show(r))
@@ -133,8 +131,8 @@ func (a *API) listRules(c *action.Call, in *events.ListRulesRequest) (*events.Li
 	return out, nil
 }
 
-// able enables or disables a rule.
-func able(c *action.Call, name string, bus *string, enabled bool) error {
+// setEnabled enables or disables a rule.
+func setEnabled(c *action.Call, name string, bus *string, enabled bool) error {
 	r, err := rule(c, name, bus)
 	if err != nil || r.Enabled == enabled {
 		return err
@@ -147,11 +145,11 @@ func able(c *action.Call, name string, bus *string, enabled bool) error {
 }
 
 func (a *API) enableRule(c *action.Call, in *events.EnableRuleRequest) (*events.EnableRuleResult, error) {
-	return nil, able(c, *in.Name, in.EventBusName, true)
+	return nil, setEnabled(c, *in.Name, in.EventBusName, true)
 }
 
 func (a *API) disableRule(c *action.Call, in *events.DisableRuleRequest) (*events.DisableRuleResult, error) {
-	return nil, able(c, *in.Name, in.EventBusName, false)
+	return nil, setEnabled(c, *in.Name, in.EventBusName, false)
 }
 
 func (a *API) deleteRule(c *action.Call, in *events.DeleteRuleRequest) (*events.DeleteRuleResult, error) {
@@ -166,58 +164,4 @@ func (a *API) deleteRule(c *action.Call, in *events.DeleteRuleRequest) (*events.
 		return nil, invalid("Rule can't be deleted since it has targets.")
 	}
 	return nil, store.EventRules.Delete(c.Tx, r.ID)
-}
-
-func addTags(tags model.Tags, more []*events.Tag) error {
-	for _, t := range more {
-		if *t.Key == "" || len(*t.Key) > 128 || len(*t.Value) > 256 || strings.HasPrefix(strings.ToLower(*t.Key), "aws:") {
-			return invalid("The tag %q is not valid: a key has 1 to 128 characters and does not begin with aws:, a value has 256 at most.", apierr.Clip(*t.Key))
-		}
-		tags[*t.Key] = *t.Value
-	}
-	if len(tags) > 50 {
-		return invalid("The rule would have %d tags. The most that it may have is 50.", len(tags))
-	}
-	return nil
-}
-
-// tagged returns the rule that an ARN names.
-func tagged(c *action.Call, said string) (*model.EventRule, error) {
-	name, ok := strings.CutPrefix(said, arn(c, ""))
-	if !ok {
-		return nil, notFound(said)
-	}
-	return rule(c, name, nil)
-}
-
-func (a *API) tagResource(c *action.Call, in *events.TagResourceRequest) (*events.TagResourceResponse, error) {
-	r, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	if err := addTags(r.Tags, in.Tags); err != nil {
-		return nil, err
-	}
-	return nil, store.EventRules.Put(c.Tx, r)
-}
-
-func (a *API) untagResource(c *action.Call, in *events.UntagResourceRequest) (*events.UntagResourceResponse, error) {
-	r, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	maps.DeleteFunc(r.Tags, func(k, _ string) bool { return slices.Contains(in.TagKeys, k) })
-	return nil, store.EventRules.Put(c.Tx, r)
-}
-
-func (a *API) listTags(c *action.Call, in *events.ListTagsForResourceRequest) (*events.ListTagsForResourceResponse, error) {
-	r, err := tagged(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	out := &events.ListTagsForResourceResponse{Tags: []*events.Tag{}}
-	for _, k := range slices.Sorted(maps.Keys(r.Tags)) {
-		out.Tags = append(out.Tags, &events.Tag{Key: &k, Value: new(r.Tags[k])})
-	}
-	return out, nil
 }

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -31,6 +31,9 @@ func (a *API) putTargets(c *action.Call, in *events.PutTargetsRequest) (*events.
 	for _, t := range in.Targets {
 		next, err := a.target(c, t)
 		if err != nil {
+			return nil, err
+		}
+		if err := a.requireTargetAccess(c, ruleARN(c, r.Name), next); err != nil {
 			return nil, err
 		}
 		if i := slices.IndexFunc(all, func(have model.EventTarget) bool { return have.ID == next.ID }); i >= 0 {
@@ -127,13 +130,7 @@ func (a *API) removeTargets(c *action.Call, in *events.RemoveTargetsRequest) (*e
 }
 
 func showTarget(t *model.EventTarget) *events.Target {
-	text := func(s string) *string {
-		if s == "" {
-			return nil
-		}
-		return &s
-	}
-	out := &events.Target{Id: &t.ID, Arn: &t.ARN, RoleArn: text(t.Role), Input: text(t.Input), InputPath: text(t.InputPath)}
+	out := &events.Target{Id: &t.ID, Arn: &t.ARN, RoleArn: ptr.NonZero(t.Role), Input: ptr.NonZero(t.Input), InputPath: ptr.NonZero(t.InputPath)}
 	if t.Template != "" {
 		out.InputTransformer = &events.InputTransformer{InputTemplate: &t.Template, InputPathsMap: t.Paths}
 	}
@@ -151,13 +148,14 @@ func (a *API) listTargetsByRule(c *action.Call, in *events.ListTargetsByRuleRequ
 	if err != nil {
 		return nil, err
 	}
-	p, err := page(c, "ListTargetsByRule "+r.Name, in.Limit, in.NextToken)
+	all := slices.Clone(r.All())
+	slices.SortFunc(all, func(x, y model.EventTarget) int { return strings.Compare(x.ID, y.ID) })
+	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[model.EventTarget]{
+		Name: "ListTargetsByRule " + r.Name, Rows: slices.Values(all), Key: func(t model.EventTarget) string { return t.ID },
+	})
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Clone(r.All())
-	slices.SortFunc(all, func(x, y model.EventTarget) int { return strings.Compare(x.ID, y.ID) })
-	found, next := wire.Take(p, slices.Values(all), func(t model.EventTarget) string { return t.ID }, func(model.EventTarget) bool { return true })
 	out := &events.ListTargetsByRuleResponse{Targets: []*events.Target{}, NextToken: next}
 	for _, t := range found {
 		out.Targets = append(out.Targets, showTarget(&t))
@@ -169,13 +167,12 @@ func (a *API) listRuleNamesByTarget(c *action.Call, in *events.ListRuleNamesByTa
 	if err := onDefault(c, in.EventBusName); err != nil {
 		return nil, err
 	}
-	p, err := page(c, "ListRuleNamesByTarget "+*in.TargetArn, in.Limit, in.NextToken)
+	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, rules(c, "ListRuleNamesByTarget "+*in.TargetArn, func(r *model.EventRule) bool {
+		return slices.ContainsFunc(r.All(), func(t model.EventTarget) bool { return t.ARN == *in.TargetArn })
+	}))
 	if err != nil {
 		return nil, err
 	}
-	found, next := rules(c, p, func(r *model.EventRule) bool {
-		return slices.ContainsFunc(r.All(), func(t model.EventTarget) bool { return t.ARN == *in.TargetArn })
-	})
 	out := &events.ListRuleNamesByTargetResponse{RuleNames: []string{}, NextToken: next}
 	for _, r := range found {
 		out.RuleNames = append(out.RuleNames, r.Name)
