@@ -9,13 +9,11 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
-	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/ptr"
 )
 
 // blockSize is that of all blocks, in bytes.
@@ -41,44 +39,7 @@ func (a *api) register(r *kit.Registry) {
 	wire.Handle(r, mutates("StartSnapshot"), a.startSnapshot)
 	wire.Handle(r, hosts("PutSnapshotBlock"), a.putSnapshotBlock)
 	wire.Handle(r, mutates("CompleteSnapshot"), completeSnapshot)
-	registerResources(r)
-}
-
-// registerResources says on which snapshots policies decide the actions.
-func registerResources(r *wire.Registry[*action.Call]) {
-	of := func(c *action.Call, names ...*string) (out []wire.Resource) {
-		for _, id := range names {
-			if id == nil {
-				continue
-			}
-			res := wire.Resource{ARN: "arn:aws:ec2:" + c.Region + "::snapshot/" + *id, Keys: map[string][]string{}}
-			if s := store.Snapshots.Get(c, *id); s != nil && s.OwnedBy(c.Account, c.Region) {
-				for k, v := range s.Tags {
-					res.Keys["aws:ResourceTag/"+k] = []string{v}
-				}
-			}
-			out = append(out, res)
-		}
-		return out
-	}
-	wire.Resources(r, "ebs:ListSnapshotBlocks", func(c *action.Call, in *ebs.ListSnapshotBlocksRequest) []wire.Resource { return of(c, in.SnapshotId) })
-	wire.Resources(r, "ebs:ListChangedBlocks", func(c *action.Call, in *ebs.ListChangedBlocksRequest) []wire.Resource {
-		return of(c, in.FirstSnapshotId, in.SecondSnapshotId)
-	})
-	wire.Resources(r, "ebs:GetSnapshotBlock", func(c *action.Call, in *ebs.GetSnapshotBlockRequest) []wire.Resource { return of(c, in.SnapshotId) })
-	wire.Resources(r, "ebs:PutSnapshotBlock", func(c *action.Call, in *ebs.PutSnapshotBlockRequest) []wire.Resource { return of(c, in.SnapshotId) })
-	wire.Resources(r, "ebs:CompleteSnapshot", func(c *action.Call, in *ebs.CompleteSnapshotRequest) []wire.Resource { return of(c, in.SnapshotId) })
-	wire.Resources(r, "ebs:StartSnapshot", func(c *action.Call, in *ebs.StartSnapshotRequest) []wire.Resource {
-		res := wire.Resource{ARN: "arn:aws:ec2:" + c.Region + "::snapshot/*", Keys: map[string][]string{}}
-		for _, t := range in.Tags {
-			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
-			res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
-		}
-		if in.ParentSnapshotId != nil {
-			res.Keys["ebs:ParentSnapshot"] = []string{"arn:aws:ec2:" + c.Region + "::snapshot/" + *in.ParentSnapshotId}
-		}
-		return []wire.Resource{res}
-	})
+	r.ResourcesOf("ebs", resources)
 }
 
 func invalid(format string, args ...any) error {
@@ -95,8 +56,8 @@ func readable(c *action.Call, id string) (*model.Snapshot, error) {
 	if !ids.Valid(ids.Snapshot, id) {
 		return nil, invalid("The snapshot ID '%.100s' is not valid.", id)
 	}
-	s := store.Snapshots.Get(c, id)
-	if s == nil || !lifecycle.MayUse(c, s, c.Account, c.Region) {
+	s := visible(c, id)
+	if s == nil {
 		for i := range store.Images.By(c, "account", c.Account) {
 			if i.SnapshotID == id && i.Region == c.Region && i.Digest != "" {
 				return nil, invalid("The snapshot '%s' is the file of the imported image %s, which has no blocks. Make a volume of it, and a snapshot of that.", id, i.ID)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,9 +22,8 @@ import (
 
 const (
 	maxSize     = 64 << 10 // GiB
-	maxTags     = 50
-	maxOpen     = 100 // snapshots that an account sends at once
-	patience    = 60  // minutes
+	maxOpen     = 100      // snapshots that an account sends at once
+	patience    = 60       // minutes
 	minPatience = 10
 	maxPatience = 72 * 60
 )
@@ -42,15 +42,14 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		return nil, invalid("Encrypted and KmsKeyArn are the parent snapshot's: leave them out with ParentSnapshotId.")
 	case in.KmsKeyArn != nil && !ptr.Val(in.Encrypted):
 		return nil, invalid("KmsKeyArn is for snapshots that are Encrypted.")
-	case len(in.Tags) > maxTags:
-		return nil, invalid("The request has %d tags. A snapshot can have %d.", len(in.Tags), maxTags)
+	}
+	tags, err := kit.TagRule{Invalid: "ValidationException"}.Add(nil, in.RequestTags())
+	if err != nil {
+		return nil, err
 	}
 	s := model.Snapshot{
-		Owned: c.Owner(), SizeGiB: int(*in.VolumeSize), Description: ptr.Val(in.Description), Tags: model.Tags{},
+		Owned: c.Owner(), SizeGiB: int(*in.VolumeSize), Description: ptr.Val(in.Description), Tags: tags,
 		Upload: model.SnapshotUpload{Patience: time.Duration(wait) * time.Minute},
-	}
-	for _, t := range in.Tags {
-		s.Tags[ptr.Val(t.Key)] = ptr.Val(t.Value)
 	}
 	open := 0
 	for x := range store.Snapshots.By(c, "open", "open") {
@@ -63,7 +62,6 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 	}
 	var parent *model.Snapshot
 	if in.ParentSnapshotId != nil {
-		var err error
 		if parent, err = readable(c, *in.ParentSnapshotId); err != nil {
 			return nil, err
 		}
@@ -72,7 +70,6 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		}
 	}
 	if parent == nil {
-		var err error
 		if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.env.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
 			return nil, err
 		}

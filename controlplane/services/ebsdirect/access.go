@@ -1,0 +1,116 @@
+package ebsdirect
+
+import (
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// resources returns the snapshots of a request, and the permissions that it needs on their KMS keys.
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	switch in := in.(type) {
+	case *ebs.ListSnapshotBlocksRequest:
+		return decrypted(c, in.SnapshotId)
+	case *ebs.ListChangedBlocksRequest:
+		return append(decrypted(c, in.FirstSnapshotId), decrypted(c, in.SecondSnapshotId)...)
+	case *ebs.GetSnapshotBlockRequest:
+		return decrypted(c, in.SnapshotId)
+	case *ebs.PutSnapshotBlockRequest:
+		return decrypted(c, in.SnapshotId)
+	case *ebs.CompleteSnapshotRequest:
+		return []wire.Resource{existing(c, *in.SnapshotId)}
+	case *ebs.StartSnapshotRequest:
+		return startResources(c, in)
+	}
+	return nil
+}
+
+func snapshotARN(c *action.Call, id string) string {
+	return arn.Of("ec2", c.Region, "", "snapshot/"+id)
+}
+
+// described returns a snapshot with the condition keys of its properties. parent may be empty.
+func described(c *action.Call, id, description, parent string, sizeGiB int64) wire.Resource {
+	res := wire.Resource{ARN: snapshotARN(c, id)}.With("ebs:Description", description).With("ebs:VolumeSize", strconv.FormatInt(sizeGiB, 10))
+	if parent != "" {
+		res = res.With("ebs:ParentSnapshot", snapshotARN(c, parent))
+	}
+	return withOwnTags(c, res, id)
+}
+
+// withOwnTags adds the tags of a snapshot that the caller owns.
+func withOwnTags(c *action.Call, res wire.Resource, id string) wire.Resource {
+	if s := store.Snapshots.Get(c, id); s != nil && s.OwnedBy(c.Account, c.Region) {
+		for key, value := range s.Tags {
+			res.Keys["aws:ResourceTag/"+key] = []string{value}
+		}
+	}
+	return res
+}
+
+// visible returns a snapshot that the caller owns or that is shared with the caller, or nil.
+func visible(c *action.Call, id string) *model.Snapshot {
+	if s := store.Snapshots.Get(c, id); s != nil && lifecycle.MayUse(c, s, c.Account, c.Region) {
+		return s
+	}
+	return nil
+}
+
+// existing returns what policies see of a snapshot's id.
+func existing(c *action.Call, id string) wire.Resource {
+	s := visible(c, id)
+	if s == nil {
+		return wire.Resource{ARN: snapshotARN(c, id)}
+	}
+	parent := ""
+	if s.Upload.Patience > 0 { // only StartSnapshot has a parent that the user chose
+		parent = s.Parent
+	}
+	return described(c, id, s.Description, parent, int64(s.SizeGiB))
+}
+
+// decrypted returns a snapshot and the permission to decrypt its data key. It returns nothing if id is nil.
+func decrypted(c *action.Call, id *string) []wire.Resource {
+	if id == nil {
+		return nil
+	}
+	return append([]wire.Resource{existing(c, *id)}, decryptPermission(c, *id)...)
+}
+
+// decryptPermission returns kms:Decrypt on a snapshot's key. The key of a shared snapshot belongs to another account.
+func decryptPermission(c *action.Call, id string) []wire.Resource {
+	s := visible(c, id)
+	if s == nil || s.KMSKey == "" {
+		return nil
+	}
+	key, _ := arn.Parse(s.KMSKey)
+	owner := *c // kit.UseKey searches only the call's account and region
+	owner.Account, owner.Region = key.Account, key.Region
+	out := kit.UseKey(&owner, s.KMSKey, "ec2", "Decrypt")
+	for i := range out {
+		out[i] = out[i].With("kms:CallerAccount", c.Account)
+	}
+	return out
+}
+
+func startResources(c *action.Call, in *ebs.StartSnapshotRequest) []wire.Resource {
+	description, parent, key := ptr.Val(in.Description), ptr.Val(in.ParentSnapshotId), ptr.Val(in.KmsKeyArn)
+	out := []wire.Resource{described(c, "*", description, parent, *in.VolumeSize)}
+	if parent != "" { // the new snapshot has the parent's blocks and key
+		out = append(out, described(c, parent, description, parent, *in.VolumeSize))
+		out = append(out, decryptPermission(c, parent)...)
+	} else if account := store.Accounts.Get(c, c.Account); account != nil && key == "" {
+		if defaults := account.EBS[c.Region]; defaults.Encrypted || ptr.Val(in.Encrypted) {
+			key = defaults.KMSKey
+		}
+	}
+	return append(out, kit.UseKey(c, key, "ec2", "GenerateDataKey")...)
+}
