@@ -35,23 +35,18 @@ func register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSSHPublicKey", Mutates: true, Resource: "instance"}, sendKey)
 	wire.Handle(r, wire.Spec{Service: "instanceconnect", Name: "SendSerialConsoleSSHPublicKey", Mutates: true, Resource: "instance"}, sendSerialKey)
 	wire.Resources(r, "instanceconnect:SendSSHPublicKey", func(c *action.Call, in *instanceconnect.SendSSHPublicKeyRequest) []wire.Resource {
-		about := instance(c, *in.InstanceId)
-		about.Keys["ec2:osuser"] = []string{*in.InstanceOSUser}
-		return []wire.Resource{about}
+		return []wire.Resource{instance(c, *in.InstanceId).With("ec2:osuser", *in.InstanceOSUser)}
 	})
 	wire.Resources(r, "instanceconnect:SendSerialConsoleSSHPublicKey", func(c *action.Call, in *instanceconnect.SendSerialConsoleSSHPublicKeyRequest) []wire.Resource {
 		return []wire.Resource{instance(c, *in.InstanceId)}
 	})
 }
 
-// instance is what policies see of an instance, also of one that is not there.
+// instance returns what policies see of an instance, even if it does not exist.
 func instance(c *action.Call, id string) wire.Resource {
 	about, ok := ec2.ResourceNamed(c, id)
 	if !ok {
 		about.ARN = c.ARN("ec2", "instance/"+id)
-	}
-	if about.Keys == nil {
-		about.Keys = map[string][]string{}
 	}
 	return about
 }
