@@ -43,16 +43,6 @@ func described(c *action.Call, id, description, parent string, sizeGiB int64) wi
 	if parent != "" {
 		res = res.With("ebs:ParentSnapshot", snapshotARN(c, parent))
 	}
-	return withOwnTags(c, res, id)
-}
-
-// withOwnTags adds the tags of a snapshot that the caller owns.
-func withOwnTags(c *action.Call, res wire.Resource, id string) wire.Resource {
-	if s := store.Snapshots.Get(c, id); s != nil && s.OwnedBy(c.Account, c.Region) {
-		for key, value := range s.Tags {
-			res.Keys["aws:ResourceTag/"+key] = []string{value}
-		}
-	}
 	return res
 }
 

@@ -39,7 +39,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 
 // tagsOf implements kit.Service.Tags. A stream has the tags of its group.
 func tagsOf(c *action.Call, a arn.ARN) model.Tags {
-	name, _, _ := strings.Cut(nameIn(c, a.String()), ":") // "arn" for another account's ARN
+	name, _, _ := strings.Cut(nameIn(c, a.String()), ":")
 	if g, err := groupNamed(c, &name); err == nil && strings.HasPrefix(a.String(), g.ARN()) {
 		return g.Tags
 	}

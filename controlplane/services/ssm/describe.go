@@ -30,7 +30,7 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 		return nil, err
 	}
 	found, next, err := kit.Page(c, pager(50), in.MaxResults, in.NextToken, kit.Listing[*model.Parameter]{
-		Name: "DescribeParameters", Rows: rows(c, ""), Key: func(p *model.Parameter) string { return p.Name },
+		Name: "DescribeParameters", From: rows(c, ""), Key: func(p *model.Parameter) string { return p.Name },
 		Match: func(p *model.Parameter) bool { return !ptr.Val(in.Shared) && match(p) != nil },
 	})
 	if err != nil {

@@ -113,9 +113,18 @@ func (a *API) getParameters(c *action.Call, in *ssm.GetParametersRequest) (*ssm.
 	return out, nil
 }
 
-// rows yields the caller's parameters whose names begin with a prefix, in the order of their names.
-func rows(c *action.Call, prefix string) iter.Seq[*model.Parameter] {
-	return store.Parameters.Prefix(c, "id", store.Key(c.Account, c.Region, prefix))
+// rows returns the Listing.From of the caller's parameters whose names begin with a prefix.
+func rows(c *action.Call, prefix string) func(name string) iter.Seq[*model.Parameter] {
+	own := store.Key(c.Account, c.Region, "")
+	return func(from string) iter.Seq[*model.Parameter] {
+		return func(yield func(*model.Parameter) bool) {
+			for p := range store.Parameters.From(c, own+max(prefix, from)) {
+				if !strings.HasPrefix(p.ID, own+prefix) || !yield(p) {
+					return
+				}
+			}
+		}
+	}
 }
 
 func pager(most int64) kit.Pager {
@@ -153,7 +162,7 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 		prefix = "" // names without a slash are below it too
 	}
 	found, next, err := kit.Page(c, pager(10), in.MaxResults, in.NextToken, kit.Listing[*model.Parameter]{
-		Name: listing, Rows: rows(c, prefix), Key: func(p *model.Parameter) string { return p.Name },
+		Name: listing, From: rows(c, prefix), Key: func(p *model.Parameter) string { return p.Name },
 		Match: func(p *model.Parameter) bool { return under(path, p.Name, recursive) && match(p) != nil },
 	})
 	for _, p := range found {
