@@ -1,96 +1,250 @@
 package autoscaling
 
 import (
+	"cmp"
 	"reflect"
+	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// resources says which group or launch configuration a request is about. Who makes a group, or has it launch something else, needs
-// to be allowed to launch that, too.
+var unsetKeys = map[string]string{
+	"autoscaling:CapacityReservation*": "a group cannot target capacity reservations",
+	"autoscaling:OperatorPrincipal":    "there are no managed instances",
+	"autoscaling:TargetCapacityTypes":  "a mixed instances policy has no distribution segments",
+}
+
+// resources returns what policies decide a request on. The permissions to launch are checked by delegate.
 func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resource {
-	if len(name) > 8 && name[:8] == "Describe" {
+	if strings.HasPrefix(name, "Describe") {
 		return nil
 	}
-	of := reflect.ValueOf(in).Elem()
-	said := func(member string) string {
-		if f := of.FieldByName(member); f.IsValid() {
-			if s, ok := f.Interface().(*string); ok {
-				return ptr.Val(s)
-			}
-		}
-		return ""
-	}
-	if name := said("LaunchConfigurationName"); name != "" && said("AutoScalingGroupName") == "" {
-		l := configurationNamed(c, c.Owner(), name)
-		if l == nil {
-			l = &model.LaunchConfiguration{ID: "*", Owned: c.Owner(), Name: name}
-		}
-		return []wire.Resource{{ARN: configurationARN(l), Keys: map[string][]string{}}}
-	}
-	g := orNew(c, groupOfPolicy(said("AutoScalingGroupName"), said("PolicyName")))
-	if m := store.ScalingInstances.Get(c, said("InstanceId")); m != nil && g.Name == "" && m.OwnedBy(c.Account, c.Region) {
-		g = store.ScalingGroups.Get(c, m.Group)
-	}
-	var tags []*autoscaling.Tag
-	if f := of.FieldByName("Tags"); f.IsValid() {
-		tags, _ = f.Interface().([]*autoscaling.Tag)
-	}
-	out := []wire.Resource{groupAccess(g, tags)}
+	g := groupOfRequest(c, in)
+	group := wire.Resource{ARN: groupARN(g)}
 	switch in := in.(type) {
+	case *autoscaling.CreateLaunchConfigurationType:
+		return a.configurationAccess(c, in)
+	case *autoscaling.LaunchConfigurationNameType:
+		return []wire.Resource{configurationResourceOf(c, in.LaunchConfigurationName)}
 	case *autoscaling.CreateAutoScalingGroupType:
-		out = append(out, a.newSource(c, g, settingsOf(in))...)
-	case *autoscaling.StartInstanceRefreshType:
-		out = append(out, a.newSource(c, g, desiredOf(in))...)
-	case *autoscaling.CreateOrUpdateTagsType, *autoscaling.DeleteTagsType: // each tag names its group
-		for n, t := range tags[:min(len(tags), maxTags)] {
-			out = append(out[:n], groupAccess(orNew(c, ptr.Val(t.ResourceId)), tags))
+		group = withTargets(group, append(identifiers(in.TrafficSources), in.TargetGroupARNs...))
+		out := a.settingsAccess(c, g, group.With("autoscaling:LoadBalancerNames", in.LoadBalancerNames...), settingsOf(in))
+		for _, h := range in.LifecycleHookSpecificationList {
+			out = append(out, passRole(g, h.RoleARN)...)
 		}
+		return out
 	case *settings:
-		out = append(out, a.newSource(c, g, in)...)
+		return a.settingsAccess(c, g, group, in)
+	case *autoscaling.StartInstanceRefreshType:
+		return a.settingsAccess(c, g, group, desiredOf(in))
+	case *autoscaling.CreateOrUpdateTagsType:
+		return tagAccess(c, in.Tags)
+	case *autoscaling.DeleteTagsType:
+		return tagAccess(c, in.Tags)
+	case *autoscaling.PutLifecycleHookType:
+		return append(passRole(g, in.RoleARN), group)
+	case *autoscaling.BatchPutScheduledUpdateGroupActionType:
+		var out []wire.Resource
+		for _, s := range in.ScheduledUpdateGroupActions[:min(len(in.ScheduledUpdateGroupActions), maxBatch)] {
+			out = append(out, withScheduledSizes(group, g, s.MinSize, s.MaxSize))
+		}
+		if len(out) > 0 {
+			return out
+		}
 	}
-	return out
+	return []wire.Resource{withRequestKeys(group, g, in)}
 }
 
-// newSource returns what the launches of a group will be about, if a request changes it.
-func (a *API) newSource(c *action.Call, g *model.ScalingGroup, in *settings) []wire.Resource {
-	if !namesSource(in) {
-		return nil
+// withRequestKeys adds the condition keys of the requests that are about only one group.
+func withRequestKeys(group wire.Resource, g *model.ScalingGroup, in wire.Input) wire.Resource {
+	switch in := in.(type) {
+	case *autoscaling.DeleteAutoScalingGroupType:
+		return group.With("autoscaling:ForceDelete", strconv.FormatBool(ptr.Val(in.ForceDelete)))
+	case *autoscaling.AttachLoadBalancerTargetGroupsType:
+		return withTargets(group, in.TargetGroupARNs)
+	case *autoscaling.DetachLoadBalancerTargetGroupsType:
+		return withTargets(group, in.TargetGroupARNs)
+	case *autoscaling.AttachTrafficSourcesType:
+		return withTargets(group, identifiers(in.TrafficSources))
+	case *autoscaling.DetachTrafficSourcesType:
+		return withTargets(group, identifiers(in.TrafficSources))
+	case *autoscaling.PutScheduledUpdateGroupActionType:
+		return withScheduledSizes(group, g, in.MinSize, in.MaxSize)
+	case *autoscaling.PutScalingPolicyType: // a forecast may raise the maximum without a bound
+		if ptr.Val(ptr.Val(in.PredictiveScalingConfiguration).MaxCapacityBreachBehavior) == "IncreaseMaxCapacity" {
+			return withSizes(group, nil, new(int64(maxInstances)))
+		}
+	case *autoscaling.PutWarmPoolType: // the group's maximum does not limit its pool
+		if size := max(ptr.Val(in.MinSize), ptr.Val(in.MaxGroupPreparedCapacity)); size > g.Max {
+			return withSizes(group, nil, &size)
+		}
 	}
-	next := *g
-	if setSource(c, &next, in) != nil {
-		return nil // the action says so
-	}
-	if subnets, zones, err := where(c, in.AvailabilityZones, ptr.Val(in.VPCZoneIdentifier)); err == nil && len(zones) > 0 {
-		next.Subnets, next.Zones = subnets, zones
-	}
-	return a.launchAccess(c, &next)
+	return group
 }
 
-// orNew returns the caller's group of a name, or one that might be made with it.
-func orNew(c *action.Call, name string) *model.ScalingGroup {
+// groupOfRequest returns the group that a request's handler acts on.
+func groupOfRequest(c *action.Call, in wire.Input) *model.ScalingGroup {
+	var name, instance *string
+	if f := reflect.ValueOf(in).Elem().FieldByName("AutoScalingGroupName"); f.IsValid() {
+		name, _ = f.Interface().(*string)
+	}
+	switch in := in.(type) {
+	case *autoscaling.DeletePolicyType:
+		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
+	case *autoscaling.ExecutePolicyType:
+		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
+	case *autoscaling.GetPredictiveScalingForecastType:
+		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
+	case *autoscaling.TerminateInstanceInAutoScalingGroupType:
+		instance = in.InstanceId
+	case *autoscaling.SetInstanceHealthQuery:
+		instance = in.InstanceId
+	}
+	if _, g, err := memberOf(c, ptr.Val(instance)); err == nil {
+		return g
+	}
+	return groupOrNew(c, ptr.Val(name))
+}
+
+// groupOrNew returns the caller's group with a name, or a placeholder for a group that does not exist yet.
+func groupOrNew(c *action.Call, name string) *model.ScalingGroup {
 	if g, err := groupNamed(c, name); err == nil {
 		return g
 	}
 	return &model.ScalingGroup{ID: "*", Owned: c.Owner(), Name: name}
 }
 
-func groupAccess(g *model.ScalingGroup, requested []*autoscaling.Tag) wire.Resource {
-	res := wire.Resource{ARN: groupARN(g), Keys: map[string][]string{}}
-	for _, t := range g.Tags {
-		res.Keys["aws:ResourceTag/"+t.Key] = []string{t.Value}
-		res.Keys["autoscaling:ResourceTag/"+t.Key] = []string{t.Value}
-	}
-	for _, t := range requested {
-		if or(t.ResourceId, g.Name) == g.Name {
-			res.Keys["aws:TagKeys"] = append(res.Keys["aws:TagKeys"], ptr.Val(t.Key))
-			res.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
+// settingsAccess returns the resources of a request that changes a group's settings. The group is listed once for each
+// launch option, so that a condition on one image or instance type is tested against all of them.
+func (a *API) settingsAccess(c *action.Call, g *model.ScalingGroup, group wire.Resource, in *settings) (out []wire.Resource) {
+	group = withSizes(group, in.MinSize, in.MaxSize).
+		With("autoscaling:LaunchConfigurationName", ptr.Val(in.LaunchConfigurationName)).
+		With("autoscaling:VPCZoneIdentifiers", requestedSubnets(c, in)...)
+	if next := *g; !namesSource(in) || setSource(c, &next, in) != nil { // the handler reports the error
+		out = append(out, group)
+	} else {
+		for _, option := range optionsOf(&next) {
+			from := cmp.Or(option.Launch, next.Launch)
+			r := group.With("autoscaling:InstanceTypes", option.Type)
+			if data, _, err := launchData(c, g.Owned, from); err == nil {
+				r = r.With("autoscaling:ImageId", a.imageID(c, data.ImageId))
+			}
+			if from.Template != "" {
+				r = r.With("autoscaling:LaunchTemplateVersionSpecified", strconv.FormatBool(numbered(from) && numbered(next.Launch)))
+			}
+			out = append(out, r)
 		}
 	}
-	return res
+	if ptr.Val(in.ServiceLinkedRoleARN) != defaultRole(g) { // as at AWS, the default role needs no permission
+		out = append(out, passRole(g, in.ServiceLinkedRoleARN)...)
+	}
+	return out
+}
+
+// requestedSubnets returns the subnets that a request names, or the default subnets of the zones that it names.
+func requestedSubnets(c *action.Call, in *settings) []string {
+	subnets := splitSubnets(ptr.Val(in.VPCZoneIdentifier))
+	if len(subnets) > 0 || len(in.AvailabilityZones) == 0 {
+		return subnets
+	}
+	for s := range store.Subnets.By(c, "account", c.Account) {
+		if s.Default && s.Region == c.Region && slices.Contains(in.AvailabilityZones, s.Zone) {
+			subnets = append(subnets, s.ID)
+		}
+	}
+	return subnets
+}
+
+// imageID returns the id of an image that is named directly or by an SSM parameter.
+func (a *API) imageID(c *action.Call, image *string) string {
+	if name, ok := strings.CutPrefix(ptr.Val(image), "resolve:ssm:"); ok && a.Parameter != nil {
+		if id, err := a.Parameter(c, name); err == nil {
+			return id
+		}
+	}
+	return ptr.Val(image)
+}
+
+func withSizes(r wire.Resource, minSize, maxSize *int64) wire.Resource {
+	return r.With("autoscaling:MinSize", decimal(minSize)).With("autoscaling:MaxSize", decimal(maxSize))
+}
+
+// withScheduledSizes also sets the bound that a scheduled action moves without naming it. See runSchedule.
+func withScheduledSizes(r wire.Resource, g *model.ScalingGroup, minSize, maxSize *int64) wire.Resource {
+	switch {
+	case maxSize == nil && ptr.Val(minSize) > g.Max:
+		maxSize = minSize
+	case minSize == nil && ptr.Or(maxSize, g.Min) < g.Min:
+		minSize = maxSize
+	}
+	return withSizes(r, minSize, maxSize)
+}
+
+func decimal(n *int64) string {
+	if n == nil {
+		return ""
+	}
+	return strconv.FormatInt(*n, 10)
+}
+
+// withTargets sets both keys, because a target group can also be attached as a traffic source.
+func withTargets(r wire.Resource, targetGroups []string) wire.Resource {
+	return r.With("autoscaling:TargetGroupARNs", targetGroups...).With("autoscaling:TrafficSourceIdentifiers", targetGroups...)
+}
+
+// passRole returns the permission to give a group a role, if the request names a role.
+func passRole(g *model.ScalingGroup, role *string) []wire.Resource {
+	if ptr.Val(role) == "" {
+		return nil
+	}
+	return []wire.Resource{kit.PassRole(*role, principal, groupARN(g))}
+}
+
+// tagAccess returns each group that a request tags, with the keys of that group's tags only. The front would give all
+// groups the last value of a repeated key, which would hide the other values from policies.
+func tagAccess(c *action.Call, tags []*autoscaling.Tag) (out []wire.Resource) {
+	for _, t := range tags[:min(len(tags), kit.MaxTags)] {
+		id := groupARN(groupOrNew(c, ptr.Val(t.ResourceId)))
+		n := slices.IndexFunc(out, func(r wire.Resource) bool { return r.ARN == id })
+		if n < 0 {
+			n, out = len(out), append(out, wire.Resource{ARN: id, Keys: map[string][]string{}})
+		}
+		out[n].Keys["aws:TagKeys"] = append(out[n].Keys["aws:TagKeys"], ptr.Val(t.Key))
+		out[n].Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
+	}
+	return out
+}
+
+func configurationResourceOf(c *action.Call, name *string) wire.Resource {
+	placeholder := &model.LaunchConfiguration{ID: "*", Owned: c.Owner(), Name: ptr.Val(name)}
+	return wire.Resource{ARN: configurationARN(cmp.Or(configurationNamed(c, c.Owner(), ptr.Val(name)), placeholder))}
+}
+
+func (a *API) configurationAccess(c *action.Call, in *autoscaling.CreateLaunchConfigurationType) []wire.Resource {
+	metadata := ptr.Val(in.MetadataOptions)
+	out := []wire.Resource{configurationResourceOf(c, in.LaunchConfigurationName).
+		With("autoscaling:ImageId", a.imageID(c, in.ImageId)).
+		With("autoscaling:InstanceType", ptr.Val(in.InstanceType)).
+		With("autoscaling:SpotPrice", ptr.Val(in.SpotPrice)).
+		With("autoscaling:MetadataHttpEndpoint", ptr.Val(metadata.HttpEndpoint)).
+		With("autoscaling:MetadataHttpTokens", ptr.Val(metadata.HttpTokens)).
+		With("autoscaling:MetadataHttpPutResponseHopLimit", decimal(metadata.HttpPutResponseHopLimit))}
+	name := ptr.Val(in.IamInstanceProfile)
+	if parsed, ok := arn.Parse(name); ok {
+		name = parsed.Name()
+	}
+	profile := store.InstanceProfiles.First(c, "name", store.IAMName(c.Account, "instance-profile", name))
+	if role := store.Identities.Get(c, ptr.Val(profile).Role); role != nil {
+		out = append(out, kit.PassRole(role.ARN(), "ec2.amazonaws.com", c.ARN("ec2", "instance/*")))
+	}
+	return out
 }

@@ -7,7 +7,6 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -73,8 +72,7 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 	place := func(a *model.ScalingActivity) string {
 		return fmt.Sprintf("%t %020d %s", !a.Ended.IsZero(), math.MaxInt64-a.Began.UnixNano(), a.ID)
 	}
-	slices.SortFunc(rows, func(a, b *model.ScalingActivity) int { return strings.Compare(place(a), place(b)) })
-	shown, next, err := page(c, "DescribeScalingActivities", slices.Values(rows), place, in.MaxRecords, in.NextToken, func(*model.ScalingActivity) bool { return true })
+	shown, next, err := pageOf(c, "DescribeScalingActivities", rows, place, in.MaxRecords, in.NextToken)
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,6 @@ package autoscaling
 
 import (
 	"encoding/json"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -27,9 +26,10 @@ type API struct{ *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	groups, forecasts := &Runner{env}, Forecaster{env.Metrics}
+	a, groups, forecasts := &API{env}, &Runner{env}, Forecaster{env.Metrics}
 	return kit.Service{
-		API: autoscaling.Service, Register: (&API{env}).register, Gauges: Gauges,
+		API: autoscaling.Service, Register: a.register, Gauges: Gauges, Findings: a.findings,
+		Tags: groupTags, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
 		Loops: []reconcile.Loop{
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
 			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},
@@ -43,12 +43,12 @@ func (a *API) register(r *kit.Registry) {
 	a.registerConfigurations(r)
 	a.registerMembers(r)
 	a.registerRefreshes(r)
-	registerMoves(r)
+	a.registerMoves(r)
 	registerTags(r)
 	registerSettings(r)
-	registerTargets(r)
+	a.registerTargets(r)
 	registerHooks(r)
-	registerPolicies(r, a.Alarms)
+	a.registerPolicies(r)
 	registerSchedules(r)
 	registerNotifications(r)
 	wire.Handle(r, reads("GetPredictiveScalingForecast", groupResource), Forecaster{a.Metrics}.describe)
@@ -90,12 +90,6 @@ func without[T any](list []T, drop func(T) bool) []T {
 // wanted reports whether a request names something, or names nothing.
 func wanted(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
 
-// or returns what a request says, or a default.
-func or[T any](said *T, fallback T) T {
-	ptr.Assign(&fallback, said)
-	return fallback
-}
-
 // maxKept is how many bytes of a request a group keeps to show them again.
 const maxKept = 32 << 10
 
@@ -125,37 +119,23 @@ const (
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
 func groupARN(g *model.ScalingGroup) string {
-	return arn(g.Owned, groupResource, g.ID) + ":autoScalingGroupName/" + g.Name
+	return arnInGroup(g, groupResource, g.ID)
 }
 
 func configurationARN(l *model.LaunchConfiguration) string {
-	return arn(l.Owned, configurationResource, l.ID) + ":launchConfigurationName/" + l.Name
+	return l.ARNOf("autoscaling", configurationResource+":"+l.ID+":launchConfigurationName/"+l.Name)
 }
 
-func arn(of model.Owned, resource, id string) string {
-	return of.ARNOf("autoscaling", resource+":"+id)
+// arnInGroup returns the ARN of a group, or the start of the ARN of a part of it.
+func arnInGroup(g *model.ScalingGroup, resource, id string) string {
+	return g.ARNOf("autoscaling", resource+":"+id+":autoScalingGroupName/"+g.Name)
 }
 
-// page returns the part of a listing that a request asks for: 50 rows, or as many as it wants up to 100.
-func page[R any](c *action.Call, name string, all iter.Seq[R], key func(R) string, most *int64, token *string, match func(R) bool) ([]R, *string, error) {
-	size := int64(50)
-	if most != nil {
-		if *most < 1 {
-			return nil, nil, invalid("1 validation error detected: Value '%d' at 'maxRecords' failed to satisfy constraint: Member must have value greater than or equal to 1", *most)
-		}
-		size = min(*most, 100)
-	}
-	p, err := wire.PageLimits{Min: 1, Max: 100}.Page(store.Key(name, c.Account, c.Region), 0, &size, token)
-	if err != nil {
-		return nil, nil, err
-	}
-	rows, next := wire.Take(p, all, key, match)
-	return rows, next, nil
-}
+var pager = kit.Pager{Max: 100, Default: 50, Clamp: true, Invalid: "ValidationError", BadToken: "InvalidNextToken"}
 
-// pageOf is page for a list in any order. It returns an empty list for none.
-func pageOf[R any](c *action.Call, name string, all []R, key func(R) string, most *int64, token *string) ([]R, *string, error) {
+// pageOf sorts rows and returns a page of them, which is never nil.
+func pageOf[R any](c *action.Call, name string, all []R, key func(R) string, size *int64, token *string) ([]R, *string, error) {
 	slices.SortFunc(all, func(a, b R) int { return strings.Compare(key(a), key(b)) })
-	rows, next, err := page(c, name, slices.Values(all), key, most, token, func(R) bool { return true })
+	rows, next, err := kit.Page(c, pager, size, token, kit.Listing[R]{Name: name, Rows: slices.Values(all), Key: key})
 	return append([]R{}, rows...), next, err
 }

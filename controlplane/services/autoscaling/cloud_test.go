@@ -20,8 +20,10 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/seal"
 )
 
 const (
@@ -37,6 +39,8 @@ type cloud struct {
 	t       *testing.T
 	db      *store.Memory
 	account string        // that calls
+	user    string        // that calls; empty is the root
+	image   string        // of the template
 	later   time.Duration // how far the groups' clock is ahead
 	// broken says that guests die instead of starting.
 	broken bool
@@ -48,7 +52,7 @@ type cloud struct {
 
 func newCloud(t *testing.T) *cloud {
 	t.Helper()
-	c := &cloud{t: t, due: map[string]time.Time{}, watch: func() {}, db: store.NewMemory(), Runner: &autoscaling.Runner{Env: services.New(services.Config{EC2: ec2.Deps{
+	c := &cloud{t: t, due: map[string]time.Time{}, watch: func() {}, db: store.NewMemory(), Runner: &autoscaling.Runner{Env: services.New(services.Config{Env: kit.Env{Keys: seal.New()}, EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 	}})}}
@@ -62,16 +66,15 @@ func newCloud(t *testing.T) *cloud {
 // become has a new account make the calls, with a network and a launch template of its own.
 func (c *cloud) become(account string) {
 	c.account = account
-	image := ""
 	c.update(func(tx *store.Tx) error {
 		i, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{Owner: model.Owned{Account: account, Region: region}, Name: "debian", Digest: strings.Repeat("a", 64), VirtualBytes: 1 << 30})
 		if err != nil {
 			return err
 		}
-		image = i.ID
+		c.image = i.ID
 		return ec2.EnsureAccountNetwork(tx, account, region, []string{zoneA, zoneB})
 	})
-	c.ok("ec2", "CreateLaunchTemplate", "LaunchTemplateName=web&LaunchTemplateData.InstanceType=t3.nano&LaunchTemplateData.ImageId="+image)
+	c.ok("ec2", "CreateLaunchTemplate", "LaunchTemplateName=web&LaunchTemplateData.InstanceType=t3.nano&LaunchTemplateData.ImageId="+c.image)
 }
 
 func (c *cloud) host(id, zone string, vcpus int) {
@@ -103,7 +106,14 @@ func (c *cloud) call(service, name, form string) (out wire.Output, err error) {
 		return nil, err
 	}
 	err = c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
-		out, err = a.Call(&action.Call{Tx: tx, Context: context.Background(), Account: c.account, Region: region}, in)
+		who := action.Identity{Account: c.account, Region: region, User: c.user}
+		call := &action.Call{Tx: tx, Context: context.Background(), Account: c.account, Region: region, Identity: who}
+		if err := c.Check(call, service+":"+name, in); err != nil {
+			return err
+		}
+		if call.Prepared, err = a.Prepare(call.Within(call.Context), in); err == nil {
+			out, err = a.Call(call, in)
+		}
 		return err
 	})
 	return out, err

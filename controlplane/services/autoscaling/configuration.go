@@ -2,11 +2,11 @@ package autoscaling
 
 import (
 	"encoding/json"
-	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -51,8 +51,9 @@ func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurati
 
 func describeConfigurations(c *action.Call, in *autoscaling.LaunchConfigurationNamesType) (*autoscaling.LaunchConfigurationsType, error) {
 	all := store.LaunchConfigurations.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
-	rows, next, err := page(c, "DescribeLaunchConfigurations", all, func(l *model.LaunchConfiguration) string { return l.Name }, in.MaxRecords, in.NextToken, func(l *model.LaunchConfiguration) bool {
-		return len(in.LaunchConfigurationNames) == 0 || slices.Contains(in.LaunchConfigurationNames, l.Name)
+	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.LaunchConfiguration]{
+		Name: "DescribeLaunchConfigurations", Rows: all, Key: func(l *model.LaunchConfiguration) string { return l.Name },
+		Match: func(l *model.LaunchConfiguration) bool { return wanted(in.LaunchConfigurationNames, l.Name) },
 	})
 	if err != nil {
 		return nil, err

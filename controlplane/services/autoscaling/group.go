@@ -8,14 +8,17 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -24,7 +27,6 @@ import (
 const (
 	maxGroups         = 500
 	maxConfigurations = 200
-	maxTags           = 50
 )
 
 func (a *API) registerGroups(r *registry) {
@@ -99,7 +101,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	if err := a.change(c, g, said); err != nil {
 		return nil, err
 	}
-	if err := attachTargets(c, g, append(identifiers(in.TrafficSources), in.TargetGroupARNs...)); err != nil {
+	if err := a.attachTargets(c, g, append(identifiers(in.TrafficSources), in.TargetGroupARNs...)); err != nil {
 		return nil, err
 	}
 	for _, h := range in.LifecycleHookSpecificationList {
@@ -138,7 +140,8 @@ func (a *API) updateGroup(c *action.Call, in *settings) (*autoscaling.UpdateAuto
 	return &autoscaling.UpdateAutoScalingGroupResult{}, store.ScalingGroups.Put(c.Tx, g)
 }
 
-// change gives a group the settings that a request has, and checks them.
+// change applies and checks the settings of a request. If they change what the group launches, or where, the group
+// acts for the caller from now on.
 func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err error) {
 	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil) {
 		return invalid("Valid requests must contain only one of LaunchTemplate, LaunchConfigurationName and MixedInstancesPolicy.")
@@ -146,8 +149,8 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(5) {
 		return store.ErrUpgrading
 	}
-	launches := namesSource(in)
-	if launches {
+	before := *g
+	if namesSource(in) {
 		if err := setSource(c, g, in); err != nil {
 			return err
 		}
@@ -176,10 +179,10 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 		if g.Subnets, g.Zones, err = where(c, in.AvailabilityZones, ptr.Val(in.VPCZoneIdentifier)); err != nil {
 			return err
 		}
-		launches = true
 	}
-	if launches {
-		return a.try(c, g)
+	sameSubnets := slices.Equal(slices.Sorted(slices.Values(g.Subnets)), slices.Sorted(slices.Values(before.Subnets)))
+	if namesSource(in) || !sameSubnets || !slices.Equal(g.Zones, before.Zones) || g.PlacementGroup != before.PlacementGroup {
+		return a.delegate(c, g)
 	}
 	return nil
 }
@@ -207,8 +210,8 @@ const maxInstances = 10_000
 // bestEffort says that other zones take the share of one that fails.
 const bestEffort = "balanced-best-effort"
 
-func usualRole(g *model.ScalingGroup) string {
-	return "arn:aws:iam::" + g.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"
+func defaultRole(g *model.ScalingGroup) string {
+	return arn.IAM(g.Account, "role/aws-service-role/"+principal+"/AWSServiceRoleForAutoScaling")
 }
 
 // checkSettings refuses values that a group can't have.
@@ -229,11 +232,11 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 			return invalid("Invalid HealthCheckType: %s. Valid ones are EC2 and ELB.", apierr.Clip(kind))
 		}
 	}
-	if role := ptr.Val(in.ServiceLinkedRoleARN); role == usualRole(g) {
+	if role := ptr.Val(in.ServiceLinkedRoleARN); role == defaultRole(g) {
 		g.Role = ""
 	} else if role != "" {
-		if !strings.HasPrefix(role, usualRole(g)+"_") {
-			return invalid("The service-linked role must be %s, with or without a suffix.", usualRole(g))
+		if !strings.HasPrefix(role, defaultRole(g)+"_") {
+			return invalid("The service-linked role must be %s, with or without a suffix.", defaultRole(g))
 		}
 		g.Role = role
 	}
@@ -244,10 +247,10 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 		return invalid("Cooldown, grace period and warm-up must not be negative.")
 	case in.DesiredCapacityType != nil && *in.DesiredCapacityType != "units":
 		return invalid("The desired capacity type %s is not supported: it counts units.", apierr.Clip(*in.DesiredCapacityType))
-	case or(ptr.Val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, or(ptr.Val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
+	case ptr.Or(ptr.Val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, ptr.Or(ptr.Val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
 		return invalid("A group's distribution strategy is %s, and its capacity reservation preference is default.", bestEffort)
 	case in.InstanceMaintenancePolicy != nil:
-		g.Maintenance = model.HealthyRange{Min: or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
+		g.Maintenance = model.HealthyRange{Min: ptr.Or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: ptr.Or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
 		if g.Maintenance != (model.HealthyRange{Min: -1, Max: -1}) {
 			return checkRange(g.Maintenance)
 		}
@@ -256,12 +259,14 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 	return nil
 }
 
+// splitSubnets returns the ids in a VPCZoneIdentifier.
+func splitSubnets(identifier string) []string {
+	return strings.FieldsFunc(identifier, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
+}
+
 // where reads the subnets or zones in which a group has its instances.
 func where(c *action.Call, said []string, identifier string) (subnets, zones []string, err error) {
-	for id := range strings.SplitSeq(identifier, ",") {
-		if id = strings.TrimSpace(id); id == "" {
-			continue
-		}
+	for _, id := range splitSubnets(identifier) {
 		s := store.Subnets.Get(c, id)
 		if s == nil || !s.OwnedBy(c.Account, c.Region) {
 			return nil, nil, invalid("The subnet ID '%s' does not exist", apierr.Clip(id))
@@ -352,8 +357,9 @@ func describeGroups(c *action.Call, in *autoscaling.AutoScalingGroupNamesType) (
 		return nil, err
 	}
 	all := store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
-	rows, next, err := page(c, "DescribeAutoScalingGroups", all, func(g *model.ScalingGroup) string { return g.Name }, in.MaxRecords, in.NextToken, func(g *model.ScalingGroup) bool {
-		return (len(in.AutoScalingGroupNames) == 0 || slices.Contains(in.AutoScalingGroupNames, g.Name)) && match(g)
+	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.ScalingGroup]{
+		Name: "DescribeAutoScalingGroups", Rows: all, Key: func(g *model.ScalingGroup) string { return g.Name },
+		Match: func(g *model.ScalingGroup) bool { return wanted(in.AutoScalingGroupNames, g.Name) && match(g) },
 	})
 	if err != nil {
 		return nil, err
@@ -375,7 +381,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
 		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
 		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
-		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, usualRole(g))),
+		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, defaultRole(g))),
 	}
 	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
 	if g.Warmup >= 0 {

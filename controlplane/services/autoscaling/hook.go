@@ -54,10 +54,10 @@ func longest(h model.LifecycleHook) int64 { return min(100*h.Timeout, 48*3600) }
 
 func setHook(g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) error {
 	was := hookNamed(g, *in.LifecycleHookName)
-	transition, result := or(in.LifecycleTransition, transitions[was.Launching]), or(in.DefaultResult, results[was.Continue])
+	transition, result := ptr.Or(in.LifecycleTransition, transitions[was.Launching]), ptr.Or(in.DefaultResult, results[was.Continue])
 	h := model.LifecycleHook{
-		Name: *in.LifecycleHookName, Metadata: or(in.NotificationMetadata, was.Metadata), Timeout: or(in.HeartbeatTimeout, cmp.Or(was.Timeout, 3600)),
-		Launching: transition == launching, Continue: result == proceed, Topic: or(in.NotificationTargetARN, was.Topic), Role: or(in.RoleARN, was.Role),
+		Name: *in.LifecycleHookName, Metadata: ptr.Or(in.NotificationMetadata, was.Metadata), Timeout: ptr.Or(in.HeartbeatTimeout, cmp.Or(was.Timeout, 3600)),
+		Launching: transition == launching, Continue: result == proceed, Topic: ptr.Or(in.NotificationTargetARN, was.Topic), Role: ptr.Or(in.RoleARN, was.Role),
 	}
 	g.Hooks = append(without(g.Hooks, func(o model.LifecycleHook) bool { return o.Name == h.Name }), h)
 	switch {
@@ -162,7 +162,7 @@ func held(c *action.Call, group, hook string, instance, token *string) (*model.S
 	}
 	for m := range store.ScalingInstances.By(c, "group", g.ID) {
 		for n, w := range m.Waits {
-			if w.Hook == hook && cmp.Or(instance, token) != nil && or(instance, m.ID) == m.ID && or(token, w.Token) == w.Token {
+			if w.Hook == hook && cmp.Or(instance, token) != nil && ptr.Or(instance, m.ID) == m.ID && ptr.Or(token, w.Token) == w.Token {
 				return new(*m), n, nil
 			}
 		}

@@ -4,17 +4,16 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
-	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,8 +37,9 @@ func memberOf(c *action.Call, instance string) (*model.ScalingInstance, *model.S
 
 func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstancesType) (*autoscaling.AutoScalingInstancesType, error) {
 	all := store.ScalingInstances.By(c, "owner", store.Key(c.Account, c.Region))
-	rows, next, err := page(c, "DescribeAutoScalingInstances", all, func(m *model.ScalingInstance) string { return m.ID }, in.MaxRecords, in.NextToken, func(m *model.ScalingInstance) bool {
-		return len(in.InstanceIds) == 0 || slices.Contains(in.InstanceIds, m.ID)
+	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.ScalingInstance]{
+		Name: "DescribeAutoScalingInstances", Rows: all, Key: func(m *model.ScalingInstance) string { return m.ID },
+		Match: func(m *model.ScalingInstance) bool { return wanted(in.InstanceIds, m.ID) },
 	})
 	if err != nil {
 		return nil, err
@@ -108,7 +108,8 @@ func setGroupTag(tx *store.Tx, instance, name string) error {
 }
 
 // move brings an instance into the next state of the way that it is on.
-func move(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, now time.Time) (err error) {
+func move(control memberControl, g *model.ScalingGroup, m *model.ScalingInstance, to model.LifecycleState, now time.Time) (err error) {
+	tx := control.root.Tx
 	m.State, m.Since, m.Waits = to, now, nil
 	switch i := store.Instances.Get(tx, m.ID); {
 	case strings.HasSuffix(string(to), ":Wait"):
@@ -117,12 +118,12 @@ func move(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, to mode
 		return store.ScalingInstances.Put(tx, m)
 	case to == model.MemberInService:
 		if err = announce(tx, g, m, "EC2 Instance Launch Successful", map[string]string{"ActivityId": m.Activity}); g.Does("AddToLoadBalancer") {
-			err = errors.Join(err, register(tx, g.TargetGroups, m.ID))
+			err = errors.Join(err, control.register(g.TargetGroups, m.ID))
 		}
-	case to == model.WarmedHibernated && i.Hibernation:
-		err = lifecycle.Hibernate(tx, i)
 	case to == model.WarmedStopped, to == model.WarmedHibernated:
-		err = lifecycle.Stop(tx, i, false)
+		if err = control.stop(i, to == model.WarmedHibernated); isRefusal(err) { // a Spot Instance, for example
+			err, m.Unhealthy = nil, "EC2 refusing to stop it for the warm pool"
+		}
 	}
 	err, m.Activity = errors.Join(err, finish(tx, m.Activity, "")), ""
 	return errors.Join(err, store.ScalingInstances.Put(tx, m))

@@ -98,7 +98,7 @@ func distribution(d, was autoscaling.InstancesDistribution) (*autoscaling.Instan
 	if d.SpotAllocationStrategy = cmp.Or(d.SpotAllocationStrategy, was.SpotAllocationStrategy, new("lowest-price")); *d.SpotAllocationStrategy == "lowest-price" {
 		d.SpotInstancePools = cmp.Or(d.SpotInstancePools, was.SpotInstancePools, new(int64(2)))
 	}
-	price, _ := strconv.ParseFloat(or(d.SpotMaxPrice, "1"), 64)
+	price, _ := strconv.ParseFloat(ptr.Or(d.SpotMaxPrice, "1"), 64)
 	switch percent := *d.OnDemandPercentageAboveBaseCapacity; {
 	case percent < 0 || percent > 100 || *d.OnDemandBaseCapacity < 0 || !(price > 0):
 		return nil, invalid("The On-Demand percentage must be from 0 to 100, the base capacity not negative, and a Spot price a positive number.")

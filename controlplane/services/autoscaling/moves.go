@@ -17,10 +17,10 @@ import (
 
 // This file has what users do with single instances of a group.
 
-func registerMoves(r *registry) {
+func (a *API) registerMoves(r *registry) {
 	wire.Handle(r, writes("EnterStandby", groupResource), enterStandby)
 	wire.Handle(r, writes("ExitStandby", groupResource), exitStandby)
-	wire.Handle(r, writes("AttachInstances", groupResource), attachInstances)
+	wire.Handle(r, writes("AttachInstances", groupResource), a.attachInstances)
 	wire.Handle(r, writes("DetachInstances", groupResource), detachInstances)
 	wire.Handle(r, writes("SetInstanceHealth", groupResource), setHealth)
 	wire.Handle(r, writes("SetInstanceProtection", groupResource), setProtection)
@@ -113,7 +113,7 @@ func detachInstances(c *action.Call, in *autoscaling.DetachInstancesQuery) (*aut
 	return &autoscaling.DetachInstancesAnswer{Activities: begun}, err
 }
 
-func attachInstances(c *action.Call, in *autoscaling.AttachInstancesQuery) (*autoscaling.AttachInstancesResult, error) {
+func (a *API) attachInstances(c *action.Call, in *autoscaling.AttachInstancesQuery) (*autoscaling.AttachInstancesResult, error) {
 	if len(in.InstanceIds) > maxNamed {
 		return nil, invalid("A request may name at most %d instances.", maxNamed)
 	}
@@ -129,6 +129,9 @@ func attachInstances(c *action.Call, in *autoscaling.AttachInstancesQuery) (*aut
 				return invalid("Instance %s is not in correct state. Instance(s) must be in 'running' state.", id)
 			case !slices.Contains(g.Zones, i.Zone) || !inVPC(c, g, i.VPCID):
 				return invalid("The instance %s is not in the VPC and the zones of the group %s.", id, g.Name)
+			}
+			if err := a.checkAttach(c, i); err != nil {
+				return err
 			}
 			m := model.ScalingInstance{State: model.MemberPending, Origin: model.PlaceGroup, Since: c.Now(), Joined: c.Now()}
 			for _, o := range g.Mixed.Options {
@@ -165,7 +168,7 @@ func setHealth(c *action.Call, in *autoscaling.SetInstanceHealthQuery) (*autosca
 		m.Unhealthy = ""
 	case *in.HealthStatus != "Unhealthy":
 		return nil, invalid("Valid instance health states are: [Healthy, Unhealthy].")
-	case !or(in.ShouldRespectGracePeriod, true) || !c.Now().Before(rules.After(m.Since, g.Grace)):
+	case !ptr.Or(in.ShouldRespectGracePeriod, true) || !c.Now().Before(rules.After(m.Since, g.Grace)):
 		m.Unhealthy = byUser
 	}
 	return nil, store.ScalingInstances.Put(c.Tx, m)

@@ -25,7 +25,7 @@ const maxPolicies, maxSteps = 50, 20
 
 var adjustments = []string{"ChangeInCapacity", "ExactCapacity", "PercentChangeInCapacity"}
 
-func registerPolicies(r *registry, alarms *alarm.Actions) {
+func (a *API) registerPolicies(r *registry) {
 	put := writes("PutScalingPolicy", groupResource)
 	put.Partial = "predictive scaling has predefined load metrics alone"
 	wire.Handle(r, put, putPolicy)
@@ -39,11 +39,11 @@ func registerPolicies(r *registry, alarms *alarm.Actions) {
 		}
 		return out, nil
 	})
-	alarms.Add("autoscaling", alarm.Action{Do: onAlarm, Repeats: true})
+	a.Alarms.Add("autoscaling", alarm.Action{Allowed: a.alarmAllowed, Do: onAlarm, Repeats: true})
 }
 
 func policyARN(g *model.ScalingGroup, p model.ScalingPolicy) string {
-	return arn(g.Owned, "scalingPolicy", p.ID) + ":autoScalingGroupName/" + g.Name + ":policyName/" + p.Name
+	return arnInGroup(g, "scalingPolicy", p.ID) + ":policyName/" + p.Name
 }
 
 // groupOfPolicy returns the name of the group that a request names, itself or in a policy's ARN.
@@ -69,8 +69,8 @@ func putPolicy(c *action.Call, in *autoscaling.PutScalingPolicyType) (*autoscali
 	out := new(autoscaling.PolicyARNType)
 	return out, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) (err error) {
 		p := model.ScalingPolicy{
-			ID: ids.UUID(), Name: *in.PolicyName, Type: or(in.PolicyType, model.PolicySimple), Off: !or(in.Enabled, true), Adjustment: ptr.Val(in.AdjustmentType),
-			Least: ptr.Val(cmp.Or(in.MinAdjustmentMagnitude, in.MinAdjustmentStep)), Cooldown: or(in.Cooldown, -1), Warmup: or(in.EstimatedInstanceWarmup, -1), Needs: g.Max,
+			ID: ids.UUID(), Name: *in.PolicyName, Type: ptr.Or(in.PolicyType, model.PolicySimple), Off: !ptr.Or(in.Enabled, true), Adjustment: ptr.Val(in.AdjustmentType),
+			Least: ptr.Val(cmp.Or(in.MinAdjustmentMagnitude, in.MinAdjustmentStep)), Cooldown: ptr.Or(in.Cooldown, -1), Warmup: ptr.Or(in.EstimatedInstanceWarmup, -1), Needs: g.Max,
 		}
 		p.Request, err = keep(in)
 		if err := cmp.Or(err, checkName(p.Name), allOf([]string{model.PolicySimple, model.PolicyStep, model.PolicyTracking, model.PolicyPredictive}, p.Type)); err != nil {
@@ -111,7 +111,7 @@ func readSteps(p *model.ScalingPolicy, in *autoscaling.PutScalingPolicyType) err
 	}
 	const open = math.MaxFloat64
 	for _, s := range steps {
-		p.Steps = append(p.Steps, model.ScalingStep{Low: or(s.MetricIntervalLowerBound, -open), High: or(s.MetricIntervalUpperBound, open), By: ptr.Val(s.ScalingAdjustment)})
+		p.Steps = append(p.Steps, model.ScalingStep{Low: ptr.Or(s.MetricIntervalLowerBound, -open), High: ptr.Or(s.MetricIntervalUpperBound, open), By: ptr.Val(s.ScalingAdjustment)})
 	}
 	slices.SortFunc(p.Steps, func(a, b model.ScalingStep) int { return cmp.Compare(a.Low, b.Low) })
 	for n, s := range p.Steps {
@@ -211,7 +211,7 @@ func onAlarm(_ context.Context, tx *store.Tx, h alarm.Happened) error {
 	case p.Type == model.PolicyTracking && h.Value == nil:
 		return errors.New("the alarm has no value to track")
 	}
-	want := rules.Wanted(Look(tx, g.ID), p, or(h.Value, h.Alarm.Limit), h.Alarm.Limit, tx.Now())
+	want := rules.Wanted(Look(tx, g.ID), p, ptr.Or(h.Value, h.Alarm.Limit), h.Alarm.Limit, tx.Now())
 	if p.Type == model.PolicyTracking {
 		if p.Needs != want {
 			p.Needs = want

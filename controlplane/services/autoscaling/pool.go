@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -33,7 +34,9 @@ func (a *API) putPool(c *action.Call, in *autoscaling.PutWarmPoolType) (*autosca
 		case p.Min < 0 || p.Prepared < -1 || max(p.Min, p.Prepared) > maxInstances:
 			return invalid("The sizes of a warm pool must be from 0 to %d.", maxInstances)
 		}
-		return cmp.Or(allOf([]string{"Stopped", "Running", "Hibernated"}, p.State), a.try(c, g))
+		// A pool changes only how many instances there are, so the group keeps its delegation.
+		err := eachLaunch(c, g, func(in *gen.RunInstancesRequest) error { return a.validateLaunch(c, g, *in) })
+		return cmp.Or(allOf([]string{"Stopped", "Running", "Hibernated"}, p.State), err)
 	})
 }
 

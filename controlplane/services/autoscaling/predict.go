@@ -152,7 +152,7 @@ func (f Forecaster) Do(ctx context.Context, db store.DB, id string, now time.Tim
 		if err != nil {
 			return 0, err
 		}
-		need, soon := int64(0), now.Add(time.Duration(or(h.SchedulingBufferTime, 300))*time.Second)
+		need, soon := int64(0), now.Add(time.Duration(ptr.Or(h.SchedulingBufferTime, 300))*time.Second)
 		for _, at := range []time.Time{now, soon} {
 			if !p.Off && ptr.Val(h.Mode) == "ForecastAndScale" {
 				_, capacity, _, failed := h.forecast(ctx, at.Truncate(time.Hour))

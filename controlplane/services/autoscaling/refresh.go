@@ -56,7 +56,7 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 			if err := a.change(c, &desired, desiredOf(in)); err != nil {
 				return err
 			}
-			r.Launch, r.Mixed = desired.Launch, desired.Mixed
+			r.Launch, r.Mixed, g.RefreshActsFor = desired.Launch, desired.Mixed, desired.ActsFor
 		}
 		if r.AutoRollback && !reversible(g, &r) {
 			return invalid(irreversible)
@@ -79,8 +79,8 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartInstanceRefreshType) (r model.Refresh, err error) {
 	p, usual := ptr.Val(in.Preferences), cmp.Or(g.Maintenance, rules.TerminateFirst)
 	r = model.Refresh{
-		Status: model.RefreshInProgress, Started: c.Now(), Moved: c.Now(), Healthy: model.HealthyRange{Min: or(p.MinHealthyPercentage, usual.Min), Max: or(p.MaxHealthyPercentage, usual.Max)},
-		Warmup: or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: ptr.Val(p.AlarmSpecification).Alarms,
+		Status: model.RefreshInProgress, Started: c.Now(), Moved: c.Now(), Healthy: model.HealthyRange{Min: ptr.Or(p.MinHealthyPercentage, usual.Min), Max: ptr.Or(p.MaxHealthyPercentage, usual.Max)},
+		Warmup: ptr.Or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: ptr.Or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: ptr.Val(p.AlarmSpecification).Alarms,
 		AutoRollback: ptr.Val(p.AutoRollback), Protected: ptr.Val(p.ScaleInProtectedInstances) == "Refresh", Standby: ptr.Val(p.StandbyInstances) == "Terminate",
 	}
 	if len(r.Checkpoints) == 0 {
@@ -96,8 +96,8 @@ func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartIns
 	}
 	p.MinHealthyPercentage, p.InstanceWarmup, p.SkipMatching, p.AutoRollback = &r.Healthy.Min, &r.Warmup, new(ptr.Val(p.SkipMatching)), &r.AutoRollback
 	r.Request, err = keep(autoscaling.InstanceRefresh{Preferences: &p, DesiredConfiguration: in.DesiredConfiguration})
-	return r, cmp.Or(err, checkRange(r.Healthy), allOf([]string{"Rolling"}, or(in.Strategy, "Rolling")),
-		allOf([]string{"Wait", "Ignore", "Refresh"}, or(p.ScaleInProtectedInstances, "Wait")), allOf([]string{"Wait", "Ignore", "Terminate"}, or(p.StandbyInstances, "Wait")))
+	return r, cmp.Or(err, checkRange(r.Healthy), allOf([]string{"Rolling"}, ptr.Or(in.Strategy, "Rolling")),
+		allOf([]string{"Wait", "Ignore", "Refresh"}, ptr.Or(p.ScaleInProtectedInstances, "Wait")), allOf([]string{"Wait", "Ignore", "Terminate"}, ptr.Or(p.StandbyInstances, "Wait")))
 }
 
 // matches reports whether an instance is one that a group would launch now.
@@ -114,8 +114,7 @@ func matches(r store.Reader, g *model.ScalingGroup, m *model.ScalingInstance) bo
 const irreversible = "A refresh can be rolled back only if it has a desired configuration, and the group has a numbered version of its launch template."
 
 func reversible(g *model.ScalingGroup, r *model.Refresh) bool {
-	_, err := strconv.Atoi(g.Launch.Version)
-	return r.Launch != (model.LaunchSource{}) && (err == nil || g.Launch.Configuration != "")
+	return r.Launch != (model.LaunchSource{}) && (numbered(g.Launch) || g.Launch.Configuration != "")
 }
 
 const refreshEvent = "EC2 Auto Scaling Instance Refresh "
@@ -129,7 +128,7 @@ var refreshEvents = map[string]string{
 func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
 	was, detail := g.Refreshes[0], map[string]string{"InstanceRefreshId": r.ID}
 	if r.Status == model.RefreshSuccessful {
-		*g = *g.Launching()
+		*g = *nextLaunch(g)
 	}
 	g.Refreshes = append([]model.Refresh{r}, g.Refreshes[1:]...)
 	if r.Status == was.Status {

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -26,7 +24,7 @@ import (
 // whoever leads.
 type Runner struct{ *kit.Env }
 
-var meta = store.Meta{Action: "AutoScaling", Actor: "autoscaling.amazonaws.com"}
+var meta = store.Meta{Action: "AutoScaling", Actor: principal}
 
 // Keys yields all groups.
 func (r *Runner) Keys(v store.View) iter.Seq[string] {
@@ -105,18 +103,20 @@ func (r *Runner) turn(ctx context.Context, tx *store.Tx, id string, now time.Tim
 		return nil
 	}
 	steps, _ := rules.Next(g, now)
-	c := &action.Call{Tx: tx, Context: ctx, Account: g.Account, Region: g.Region, Actor: meta.Actor, Identity: action.Identity{Account: g.Account, Region: g.Region, Service: "ec2", User: "root", Secure: true}}
+	control, err := controlMembers(ctx, r.Env, tx, g.ScalingGroup)
+	if err != nil {
+		return err
+	}
 	for _, s := range steps {
-		var err error
 		switch {
 		case s.Do == rules.Launch:
-			err = r.launch(c, g, s, now)
+			err = r.launch(control, g, s, now)
 		case s.Do == rules.Wake:
-			err = r.wake(c, g, s, now)
+			err = wake(control, g, s, now)
 		case s.Instance == "":
 			err = changeGroup(tx, *store.ScalingGroups.Get(tx, id), s, now)
 		default:
-			err = changeMember(tx, g, s, now)
+			err = changeMember(control, g, s, now)
 		}
 		if err != nil && (s.Do == rules.Launch || s.Do == rules.Wake) {
 			return &failed{s.Zone, err}
@@ -147,14 +147,15 @@ func changeGroup(tx *store.Tx, g model.ScalingGroup, s rules.Step, now time.Time
 	return store.ScalingGroups.Put(tx, &g)
 }
 
-func changeMember(tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) error {
+func changeMember(control memberControl, g *rules.Group, s rules.Step, now time.Time) error {
+	tx := control.root.Tx
 	row, m := *store.ScalingGroups.Get(tx, g.ID), *store.ScalingInstances.Get(tx, s.Instance)
 	switch s.Do {
 	case rules.Move:
 		if s.To == model.WarmedPending {
 			return depart(tx, &row, &m, s.To, "Moving EC2 instance to the warm pool: ", row.Cause)
 		}
-		return move(tx, &row, &m, s.To, now)
+		return move(control, &row, &m, s.To, now)
 	case rules.Expire:
 		return release(tx, &m, s.Name, hookNamed(&row, s.Name).Continue)
 	case rules.Condemn:
@@ -172,7 +173,7 @@ func changeMember(tx *store.Tx, g *rules.Group, s rules.Step, now time.Time) err
 		}
 		return leave(tx, &row, &m, cause)
 	case rules.End:
-		return lifecycle.Terminate(tx, store.Instances.Get(tx, m.ID), false)
+		return control.terminate(m.ID)
 	case rules.Forget:
 		var err error
 		if m.State == model.MemberDetaching {
@@ -195,41 +196,37 @@ func capacity(g *rules.Group) (n int) {
 	return n
 }
 
-// ec2 calls one of EC2's actions.
-func (r *Runner) ec2(c *action.Call, name string, in wire.Input) (wire.Output, error) {
-	a, err := r.Registry.Find(wire.EC2, name)
+// launch launches instances of the first option that has capacity, with the permissions of the group's delegation.
+func (r *Runner) launch(control memberControl, g *rules.Group, s rules.Step, now time.Time) (noRoom error) {
+	settings := nextLaunch(g.ScalingGroup)
+	c, err := r.ActFor(control.root, control.root.Tx, g.Owned, settings.ActsFor, groupARN(settings))
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return a.Call(c, in)
-}
-
-// launch makes instances of the first sort that there is room for, as RunInstances does.
-func (r *Runner) launch(c *action.Call, g *rules.Group, s rules.Step, now time.Time) (noRoom error) {
-	settings := g.Launching()
 	for _, option := range optionsOf(settings) {
-		in, from, err := order(c, settings, s.Zone, s.Count, option)
+		in, from, err := launchRequest(c, settings, option, s.Zone, emptiestSubnet(c, settings, s.Zone))
 		if err != nil {
 			return err
 		}
+		in.MaxCount = new(int64(s.Count))
 		if s.Spot {
 			in.InstanceMarketOptions = spotAt(settings.Mixed.MaxPrice)
 		}
-		out, err := r.ec2(c, "RunInstances", in)
+		out, err := kit.Do[gen.Reservation](r.Env, c, "ec2:RunInstances", in)
 		if apierr.Is(err, "InsufficientInstanceCapacity") || apierr.Is(err, "SpotMaxPriceTooLow") { // nothing was written
 			noRoom = err
 			continue
 		} else if err != nil {
 			return err
 		}
-		return launched(c.Tx, g, s, out.(*gen.Reservation).Instances, model.ScalingInstance{Launch: from, Weight: option.Weight, State: s.To, Since: now, Joined: now})
+		return launched(control, g, s, out.Instances, model.ScalingInstance{Launch: from, Weight: option.Weight, State: s.To, Since: now, Joined: now})
 	}
 	return noRoom
 }
 
 // launched puts new instances into their group.
-func launched(tx *store.Tx, g *rules.Group, s rules.Step, made []*gen.Instance, like model.ScalingInstance) error {
-	row := *g.ScalingGroup
+func launched(control memberControl, g *rules.Group, s rules.Step, made []*gen.Instance, like model.ScalingInstance) error {
+	tx, row := control.root.Tx, *g.ScalingGroup
 	if b := rules.Failing(&row, s.Zone); b != nil && !b.Died {
 		row.Setbacks = rules.Recovered(&row, s.Zone)
 		if err := store.ScalingGroups.Put(tx, &row); err != nil {
@@ -243,6 +240,9 @@ func launched(tx *store.Tx, g *rules.Group, s rules.Step, made []*gen.Instance, 
 		cause = fmt.Sprintf("%s %s, increasing the capacity from %d to %d", row.Cause, cause, capacity(g), capacity(g)+len(made)*like.Units())
 	}
 	for _, x := range made {
+		if err := control.tag(*x.InstanceId, propagatedTags(&row)); err != nil {
+			return err
+		}
 		if err := join(tx, &row, store.Instances.Get(tx, *x.InstanceId), like, what, cause+"."); err != nil {
 			return err
 		}
@@ -251,13 +251,14 @@ func launched(tx *store.Tx, g *rules.Group, s rules.Step, made []*gen.Instance, 
 }
 
 // wake starts an instance of the warm pool.
-func (r *Runner) wake(c *action.Call, g *rules.Group, s rules.Step, now time.Time) error {
-	if _, err := r.ec2(c, "StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{s.Instance}}); err != nil {
+func wake(control memberControl, g *rules.Group, s rules.Step, now time.Time) error {
+	tx := control.root.Tx
+	if err := control.start(s.Instance); err != nil {
 		return err
 	}
-	m := *store.ScalingInstances.Get(c, s.Instance)
+	m := *store.ScalingInstances.Get(tx, s.Instance)
 	m.State, m.Since, m.Origin = model.MemberPending, now, model.PlacePool
-	return record(c.Tx, g.ScalingGroup, &m, "Launching a new EC2 instance from warm pool: ", fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(now), rules.Difference))
+	return record(tx, g.ScalingGroup, &m, "Launching a new EC2 instance from warm pool: ", fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(now), rules.Difference))
 }
 
 // setBack notes a launch that failed, which says when the zone is tried again.
@@ -268,10 +269,7 @@ func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	}
 	next := *g
 	next.Setbacks = rules.Failed(g, f.zone, false, now)
-	why := f.err.Error()
-	if e, ok := errors.AsType[*apierr.Error](f.err); ok {
-		why = e.Message
-	}
+	why := explainFailure(f.err)
 	a := begin(tx, g, &model.ScalingInstance{Zone: f.zone}, "Launching a new EC2 instance.  Status Reason: "+why, fmt.Sprintf("%s At %s an instance was started in response to a difference between desired and actual capacity.", g.Cause, tx.Now().UTC().Format(time.RFC3339)))
 	a.Ended = a.Began
 	a.Failure = fmt.Sprintf("%s Launching EC2 instance failed. The zone %s is tried again at %s.", why, f.zone, rules.Failing(&next, f.zone).Until.UTC().Format(time.RFC3339))

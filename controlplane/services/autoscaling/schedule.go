@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-const maxSchedules = 125
+const maxSchedules, maxBatch = 125, 50
 
 func registerSchedules(r *registry) {
 	wire.Handle(r, writes("PutScheduledUpdateGroupAction", groupResource), putSchedule)
@@ -53,9 +53,9 @@ func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionTy
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
 		s := model.ScheduledAction{
 			ID: ids.UUID(), Name: *in.ScheduledActionName, End: ptr.Val(in.EndTime), Recurrence: ptr.Val(in.Recurrence), TimeZone: ptr.Val(in.TimeZone),
-			Min: or(in.MinSize, -1), Max: or(in.MaxSize, -1), Desired: or(in.DesiredCapacity, -1),
+			Min: ptr.Or(in.MinSize, -1), Max: ptr.Or(in.MaxSize, -1), Desired: ptr.Or(in.DesiredCapacity, -1),
 		}
-		s.Next = or(cmp.Or(in.StartTime, in.Time), recurs(s, c.Now()))
+		s.Next = ptr.Or(cmp.Or(in.StartTime, in.Time), recurs(s, c.Now()))
 		if n := scheduleNamed(g, s.Name); n >= 0 {
 			s.ID = g.Schedules[n].ID
 		}
@@ -72,7 +72,7 @@ func putSchedule(c *action.Call, in *autoscaling.PutScheduledUpdateGroupActionTy
 		case len(g.Schedules) > maxSchedules:
 			return apierr.New("LimitExceeded", "A group may have at most %d scheduled actions.", maxSchedules)
 		}
-		return cmp.Or(checkName(s.Name), checkName(cmp.Or(s.TimeZone, "UTC")), resized(&model.ScalingGroup{Min: ptr.Val(in.MinSize), Max: or(in.MaxSize, maxInstances)}, in.DesiredCapacity))
+		return cmp.Or(checkName(s.Name), checkName(cmp.Or(s.TimeZone, "UTC")), resized(&model.ScalingGroup{Min: ptr.Val(in.MinSize), Max: ptr.Or(in.MaxSize, maxInstances)}, in.DesiredCapacity))
 	})
 }
 
@@ -92,9 +92,9 @@ func ifSet(n int64) *int64 {
 func runSchedule(g *model.ScalingGroup, name string, now time.Time) {
 	s := g.Schedules[scheduleNamed(g, name)]
 	if was := g.Desired; g.Does("ScheduledActions") {
-		g.Max = or(ifSet(s.Max), max(g.Max, s.Min))
-		g.Min = or(ifSet(s.Min), min(g.Min, g.Max))
-		g.Desired = max(g.Min, min(or(ifSet(s.Desired), was), g.Max))
+		g.Max = ptr.Or(ifSet(s.Max), max(g.Max, s.Min))
+		g.Min = ptr.Or(ifSet(s.Min), min(g.Min, g.Max))
+		g.Desired = max(g.Min, min(ptr.Or(ifSet(s.Desired), was), g.Max))
 		g.Cause = fmt.Sprintf("At %s the scheduled action %s set min: %d, max: %d, changing the desired capacity from %d to %d.", stamp(now), name, g.Min, g.Max, was, g.Desired)
 	}
 	g.Schedules = without(g.Schedules, func(o model.ScheduledAction) bool { return o.ID == s.ID })
@@ -119,8 +119,8 @@ func batch(c *action.Call, group *string, n int, do func(k int) (name *string, e
 	if _, err := groupNamed(c, *group); err != nil {
 		return nil, err
 	}
-	if n > 50 {
-		return nil, invalid("A batch has 50 scheduled actions at most.")
+	if n > maxBatch {
+		return nil, invalid("A batch may have at most %d scheduled actions.", maxBatch)
 	}
 	refused := []*autoscaling.FailedScheduledUpdateGroupActionRequest{}
 	for k := range n {
@@ -163,12 +163,12 @@ func describeSchedules(c *action.Call, in *autoscaling.DescribeScheduledActionsT
 	var all []*autoscaling.ScheduledUpdateGroupAction
 	for _, g := range groups {
 		for _, s := range g.Schedules {
-			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(ptr.Val(in.StartTime)) || s.Next.After(or(in.EndTime, s.Next))) {
+			if !wanted(in.ScheduledActionNames, s.Name) || len(in.ScheduledActionNames) == 0 && (s.Next.Before(ptr.Val(in.StartTime)) || s.Next.After(ptr.Or(in.EndTime, s.Next))) {
 				continue
 			}
 			all = append(all, &autoscaling.ScheduledUpdateGroupAction{
 				AutoScalingGroupName: &g.Name, ScheduledActionName: &s.Name, Time: &s.Next, StartTime: &s.Next, EndTime: ifTime(s.End), Recurrence: ptr.NonZero(s.Recurrence), TimeZone: ptr.NonZero(s.TimeZone),
-				ScheduledActionARN: new(arn(g.Owned, "scheduledUpdateGroupAction", s.ID) + ":autoScalingGroupName/" + g.Name + ":scheduledActionName/" + s.Name),
+				ScheduledActionARN: new(arnInGroup(g, "scheduledUpdateGroupAction", s.ID) + ":scheduledActionName/" + s.Name),
 				MinSize:            ifSet(s.Min), MaxSize: ifSet(s.Max), DesiredCapacity: ifSet(s.Desired),
 			})
 		}

@@ -3,18 +3,16 @@ package autoscaling
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -66,63 +64,85 @@ func versionOf(r store.Reader, s model.LaunchSource) (*model.LaunchTemplateVersi
 	return nil, invalid("You must use a valid fully-formed launch template. Could not find the specified version %s for the launch template with ID %s.", apierr.Clip(s.Version), t.ID)
 }
 
-// order is the request by which a group has instances made in a zone, and what they will have been made from.
-func order(r store.Reader, g *model.ScalingGroup, zone string, n int, option model.LaunchOption) (*gen.RunInstancesRequest, model.LaunchSource, error) {
-	in := &gen.RunInstancesRequest{}
-	from := cmp.Or(option.Launch, g.Launch)
+// launchData returns the parameters in a launch configuration or template, and the source with its version's number.
+func launchData(r store.Reader, owner model.Owned, from model.LaunchSource) (*gen.RunInstancesRequest, model.LaunchSource, error) {
 	if from.Configuration != "" {
-		l := configurationNamed(r, g.Owned, from.Configuration)
+		l := configurationNamed(r, owner, from.Configuration)
 		if l == nil {
 			return nil, from, invalid("Launch configuration name not found - %s", from.Configuration)
 		}
-		said := new(autoscaling.CreateLaunchConfigurationType)
-		if err := json.Unmarshal(l.Parameters, said); err != nil {
-			return nil, from, err
-		}
-		in = ofConfiguration(said)
-	} else {
-		v, err := versionOf(r, from)
-		if err != nil {
-			return nil, from, err
-		}
-		from.Version = strconv.FormatInt(v.Number, 10)
-		said := new(gen.RunInstancesRequest)
-		if err := json.Unmarshal(v.Parameters, said); err != nil {
-			return nil, from, err
-		}
-		if m := said.InstanceMarketOptions; m != nil && (ptr.Val(ptr.Val(m.SpotOptions).SpotInstanceType) == "persistent" || g.Mixed.Request != "" || g.Pool.State != "") {
-			return nil, from, invalid("Incompatible launch template: a group's Spot requests are one-time, and with a mixed instances policy or a warm pool its template has no market options.")
-		}
-		// What the group has to say goes before the template, each parameter as a whole: so those are taken over.
-		in.LaunchTemplate = &gen.LaunchTemplateSpecification{LaunchTemplateId: &from.Template, Version: &from.Version}
-		in.Placement, in.NetworkInterfaces = said.Placement, said.NetworkInterfaces
-		in.TagSpecifications = slices.DeleteFunc(said.TagSpecifications, func(s *gen.TagSpecification) bool {
-			return ptr.Val(s.ResourceType) == "spot-instances-request" || ptr.Val(s.ResourceType) == "elastic-gpu"
-		})
+		stored := new(autoscaling.CreateLaunchConfigurationType)
+		err := json.Unmarshal(l.Parameters, stored)
+		return ofConfiguration(stored), from, err
 	}
-	in.MinCount, in.MaxCount = new(int64(1)), new(int64(n))
+	v, err := versionOf(r, from)
+	if err != nil {
+		return nil, from, err
+	}
+	from.Version = strconv.FormatInt(v.Number, 10)
+	data := new(gen.RunInstancesRequest)
+	return data, from, json.Unmarshal(v.Parameters, data)
+}
+
+// numbered reports whether a source names a template's version by its number.
+func numbered(s model.LaunchSource) bool {
+	_, err := strconv.Atoi(s.Version)
+	return err == nil
+}
+
+// launchRequest returns the request that launches one instance of a group, and the instance's source. An empty subnet
+// is the zone's default subnet. The group's own tags are added after the launch.
+func launchRequest(
+	r store.Reader, g *model.ScalingGroup, option model.LaunchOption, zone, subnet string,
+) (*gen.RunInstancesRequest, model.LaunchSource, error) {
+	in, from, err := launchData(r, g.Owned, cmp.Or(option.Launch, g.Launch))
+	if err != nil {
+		return nil, from, err
+	}
+	if from.Template != "" {
+		m := in.InstanceMarketOptions
+		if m != nil && (ptr.Val(ptr.Val(m.SpotOptions).SpotInstanceType) == "persistent" || g.Mixed.Request != "" || g.Pool.State != "") {
+			return nil, from, invalid("Incompatible launch template: a group's Spot requests are one-time, " +
+				"and with a mixed instances policy or a warm pool its template has no market options.")
+		}
+		// A parameter of the request replaces the template's as a whole, so the parameters that the group edits are copied.
+		in = &gen.RunInstancesRequest{
+			LaunchTemplate: &gen.LaunchTemplateSpecification{LaunchTemplateId: &from.Template, Version: &from.Version},
+			Placement:      in.Placement, NetworkInterfaces: in.NetworkInterfaces,
+			TagSpecifications: slices.DeleteFunc(in.TagSpecifications, func(s *gen.TagSpecification) bool {
+				return ptr.Val(s.ResourceType) == "spot-instances-request" || ptr.Val(s.ResourceType) == "elastic-gpu"
+			}),
+		}
+	}
+	in.MinCount, in.MaxCount = new(int64(1)), new(int64(1))
 	in.InstanceType = cmp.Or(ptr.NonZero(option.Type), in.InstanceType)
-	place(r, g, in, zone)
-	in.TagSpecifications = withTags(in.TagSpecifications, g.Tags)
+	place(g, in, zone, subnet)
 	return in, from, nil
 }
 
-// place says where instances are to be: in the zone's subnet that has the fewest interfaces, or in the default one.
-func place(r store.Reader, g *model.ScalingGroup, in *gen.RunInstancesRequest, zone string) {
+// subnetsIn returns a group's subnets in a zone. If it has none there, the result is one empty id.
+func subnetsIn(r store.Reader, g *model.ScalingGroup, zone string) []string {
+	if ids := without(g.Subnets, func(id string) bool { return ptr.Val(store.Subnets.Get(r, id)).Zone != zone }); len(ids) > 0 {
+		return ids
+	}
+	return []string{""}
+}
+
+// emptiestSubnet returns the group's subnet in a zone that has the fewest interfaces.
+func emptiestSubnet(r store.Reader, g *model.ScalingGroup, zone string) string {
+	return slices.MinFunc(subnetsIn(r, g, zone), func(a, b string) int {
+		return store.Interfaces.Count(r, "subnet", a) - store.Interfaces.Count(r, "subnet", b)
+	})
+}
+
+// place sets a request's placement group, and its subnet or zone.
+func place(g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet string) {
 	if in.Placement == nil {
 		in.Placement = new(gen.Placement)
 	}
 	in.Placement.AvailabilityZone = nil
 	if g.PlacementGroup != "" {
 		in.Placement.GroupName = &g.PlacementGroup
-	}
-	subnet, fewest := "", 0
-	for _, id := range g.Subnets {
-		if s := store.Subnets.Get(r, id); s != nil && s.Zone == zone {
-			if n := store.Interfaces.Count(r, "subnet", id); subnet == "" || n < fewest {
-				subnet, fewest = id, n
-			}
-		}
 	}
 	switch {
 	case subnet == "":
@@ -136,14 +156,8 @@ func place(r store.Reader, g *model.ScalingGroup, in *gen.RunInstancesRequest, z
 	}
 }
 
-// withTags adds a group's tags for its instances to those of the template, and goes before them.
-func withTags(of []*gen.TagSpecification, tags []model.ScalingTag) []*gen.TagSpecification {
-	var mine []*gen.Tag
-	for _, t := range tags {
-		if t.Propagate {
-			mine = append(mine, &gen.Tag{Key: &t.Key, Value: &t.Value})
-		}
-	}
+// withTags adds a group's tags to the instance tags of its template. The group's value of a key wins.
+func withTags(of []*gen.TagSpecification, mine []*gen.Tag) []*gen.TagSpecification {
 	if len(mine) == 0 {
 		return of
 	}
@@ -179,7 +193,7 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	} else {
 		groups(in)
 	}
-	if p := ptr.Val(l.IamInstanceProfile); strings.HasPrefix(p, "arn:") {
+	if p := ptr.Val(l.IamInstanceProfile); arn.Is(p) {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &p}
 	} else if p != "" {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Name: &p}
@@ -202,56 +216,4 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 		in.BlockDeviceMappings = append(in.BlockDeviceMappings, next)
 	}
 	return in
-}
-
-// try looks up all that a group's launches name, so that a mistake is reported to the caller who makes it.
-func (a *API) try(c *action.Call, g *model.ScalingGroup) error {
-	for _, zone := range g.Zones {
-		for _, option := range optionsOf(g) {
-			if err := a.tryIn(c, g, zone, option); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-func (a *API) tryIn(c *action.Call, g *model.ScalingGroup, zone string, option model.LaunchOption) error {
-	in, _, err := order(c, g, zone, 1, option)
-	if err != nil {
-		return err
-	}
-	run, err := a.Registry.Find(wire.EC2, "RunInstances")
-	if err != nil {
-		return err
-	}
-	if err := run.Try(c, in); err != nil {
-		if e, ok := errors.AsType[*apierr.Error](err); ok && g.Launch.Template != "" {
-			return invalid("You must use a valid fully-formed launch template. %s", e.Message)
-		} else if ok {
-			return invalid("%s", e.Message)
-		}
-		return err
-	}
-	return nil
-}
-
-// launchAccess is what who makes a group has to be allowed besides: to launch what it launches.
-func (a *API) launchAccess(c *action.Call, g *model.ScalingGroup) []wire.Resource {
-	run, err := a.Registry.Find(wire.EC2, "RunInstances")
-	if err != nil {
-		return nil
-	}
-	var out []wire.Resource
-	for _, option := range optionsOf(g) {
-		if in, _, err := order(c, g, cmp.Or(g.Zones...), 1, option); err == nil { // else the action says so
-			out = append(out, a.Registry.Resources(run, c, in)...)
-		}
-	}
-	for i := range out {
-		if out[i].Action == "" {
-			out[i].Action = "ec2:RunInstances"
-		}
-	}
-	return out
 }

@@ -7,12 +7,40 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
+
+var tagRule = kit.TagRule{Invalid: "ValidationError"}
+
+// groupTags returns the tags of the caller's group with an ARN.
+func groupTags(c *action.Call, resource arn.ARN) model.Tags {
+	g, err := groupNamed(c, resource.Name())
+	if err != nil || groupARN(g) != resource.String() {
+		return nil
+	}
+	tags := model.Tags{}
+	for _, t := range g.Tags {
+		tags[t.Key] = t.Value
+	}
+	return tags
+}
+
+// propagatedTags returns the tags that a group gives its new instances.
+func propagatedTags(g *model.ScalingGroup) (out []*gen.Tag) {
+	for _, t := range g.Tags {
+		if t.Propagate {
+			out = append(out, &gen.Tag{Key: &t.Key, Value: &t.Value})
+		}
+	}
+	return out
+}
 
 func registerTags(r *registry) {
 	wire.Handle(r, writes("CreateOrUpdateTags", groupResource), func(c *action.Call, in *autoscaling.CreateOrUpdateTagsType) (*autoscaling.CreateOrUpdateTagsResult, error) {
@@ -31,8 +59,8 @@ func registerTags(r *registry) {
 }
 
 func eachTag(c *action.Call, tags []*autoscaling.Tag, change func(*model.ScalingGroup, *autoscaling.Tag) error) error {
-	if len(tags) > maxTags {
-		return invalid("A request may have at most %d tags.", maxTags)
+	if len(tags) > kit.MaxTags {
+		return invalid("A request may have at most %d tags.", kit.MaxTags)
 	}
 	for _, t := range tags {
 		if err := edit(c, t.ResourceId, func(g *model.ScalingGroup) error { return change(g, t) }); err != nil {
@@ -44,8 +72,8 @@ func eachTag(c *action.Call, tags []*autoscaling.Tag, change func(*model.Scaling
 
 func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscaling.TagsType, error) {
 	names := []string{"auto-scaling-group", "key", "value", "propagate-at-launch"}
-	if len(in.Filters) > maxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, ptr.Val(f.Name)) }) {
-		return nil, invalid("There may be %d filters, of these types: %s.", maxTags, strings.Join(names, ", "))
+	if len(in.Filters) > kit.MaxTags || slices.ContainsFunc(in.Filters, func(f *autoscaling.Filter) bool { return !slices.Contains(names, ptr.Val(f.Name)) }) {
+		return nil, invalid("There may be %d filters, of these types: %s.", kit.MaxTags, strings.Join(names, ", "))
 	}
 	var all []*autoscaling.TagDescription
 	groups, _ := groupsNamed(c, nil)
@@ -71,16 +99,15 @@ func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]m
 			return nil, invalid("The tag %s is for another resource, %s.", apierr.Clip(key), apierr.Clip(*t.ResourceId))
 		case t.ResourceType != nil && *t.ResourceType != "auto-scaling-group":
 			return nil, invalid("Invalid resource type %s: tags are for an auto-scaling-group.", apierr.Clip(*t.ResourceType))
-		case key == "" || len(key) > 128 || len(value) > 256:
-			return nil, invalid("A tag has a key of 1 to 128 characters and a value of up to 256.")
-		case strings.HasPrefix(strings.ToLower(key), "aws:"):
-			return nil, invalid("Tag keys that begin with aws: are reserved.")
+		}
+		if err := tagRule.Check(key, value); err != nil {
+			return nil, err
 		}
 		out = slices.DeleteFunc(out, func(o model.ScalingTag) bool { return o.Key == key })
 		out = append(out, model.ScalingTag{Key: key, Value: value, Propagate: ptr.Val(t.PropagateAtLaunch)})
 	}
-	if len(out) > maxTags {
-		return nil, invalid("A group may have at most %d tags.", maxTags)
+	if len(out) > kit.MaxTags {
+		return nil, invalid("A group may have at most %d tags.", kit.MaxTags)
 	}
 	slices.SortFunc(out, func(a, b model.ScalingTag) int { return strings.Compare(a.Key, b.Key) })
 	return out, nil

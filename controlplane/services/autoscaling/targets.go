@@ -1,7 +1,6 @@
 package autoscaling
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -18,12 +17,12 @@ const (
 	sourceType      = "elbv2" // the one sort of traffic source
 )
 
-func registerTargets(r *registry) {
+func (a *API) registerTargets(r *registry) {
 	wire.Handle(r, writes("AttachLoadBalancerTargetGroups", groupResource), func(c *action.Call, in *autoscaling.AttachLoadBalancerTargetGroupsType) (*autoscaling.AttachLoadBalancerTargetGroupsResultType, error) {
-		return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error { return attachTargets(c, g, in.TargetGroupARNs) })
+		return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error { return a.attachTargets(c, g, in.TargetGroupARNs) })
 	})
 	wire.Handle(r, writes("AttachTrafficSources", groupResource), func(c *action.Call, in *autoscaling.AttachTrafficSourcesType) (*autoscaling.AttachTrafficSourcesResultType, error) {
-		return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error { return attachTargets(c, g, identifiers(in.TrafficSources)) })
+		return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error { return a.attachTargets(c, g, identifiers(in.TrafficSources)) })
 	})
 	wire.Handle(r, writes("DetachLoadBalancerTargetGroups", groupResource), func(c *action.Call, in *autoscaling.DetachLoadBalancerTargetGroupsType) (*autoscaling.DetachLoadBalancerTargetGroupsResultType, error) {
 		return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error { return detachTargets(c, g, in.TargetGroupARNs) })
@@ -46,16 +45,6 @@ func identifiers(sources []*autoscaling.TrafficSourceIdentifier) (out []string) 
 	return out
 }
 
-// register makes instances targets. A target group that was deleted under the group is passed over.
-func register(tx *store.Tx, groups []string, instances ...string) error {
-	for _, id := range groups {
-		if err := balancing.Register(tx, id, instances...); err != nil && !errors.Is(err, balancing.ErrNoGroup) {
-			return err
-		}
-	}
-	return nil
-}
-
 func deregister(tx *store.Tx, groups []string, instances ...string) error {
 	for _, id := range groups {
 		if err := balancing.Deregister(tx, id, instances...); err != nil {
@@ -74,7 +63,8 @@ func inService(r store.Reader, g *model.ScalingGroup) (out []string) {
 	return out
 }
 
-func attachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error {
+// attachTargets needs no permission on the target groups, as at AWS. Policies limit them with autoscaling:TargetGroupARNs.
+func (a *API) attachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error {
 	if g.TargetGroups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(g.TargetGroups, groups)))); max(len(groups), len(g.TargetGroups)) > maxTargetGroups {
 		return invalid("A group may have at most %d target groups.", maxTargetGroups)
 	}
@@ -83,7 +73,11 @@ func attachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error
 			return invalid("Provided Target Groups may not be valid: %.200s must exist, be in the group's VPC and have the target type instance.", id)
 		}
 	}
-	return register(c.Tx, groups, inService(c, g)...)
+	control, err := controlMembers(c, a.Env, c.Tx, g)
+	if err != nil {
+		return err
+	}
+	return control.register(groups, inService(c, g)...)
 }
 
 func detachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error {
@@ -108,7 +102,7 @@ func describeSources(c *action.Call, in *autoscaling.DescribeTrafficSourcesReque
 		if slices.ContainsFunc(instances, func(i string) bool { return balancing.HealthOf(c, id, i).State == balancing.Healthy }) {
 			state = "InService"
 		}
-		if or(in.TrafficSourceType, sourceType) == sourceType {
+		if ptr.Or(in.TrafficSourceType, sourceType) == sourceType {
 			all = append(all, &autoscaling.TrafficSourceState{Identifier: &id, TrafficSource: &id, Type: new(sourceType), State: &state})
 		}
 	}

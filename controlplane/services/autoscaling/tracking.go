@@ -24,6 +24,7 @@ func track(c *action.Call, g *model.ScalingGroup, p *model.ScalingPolicy, in *au
 		return invalid("Target tracking needs a positive TargetValue, and either a predefined or a customized metric.")
 	}
 	a := model.Alarm{Owned: g.Owned, OnAlarm: []string{policyARN(g, *p)}, Description: "DO NOT EDIT OR DELETE. For TargetTrackingScaling policy " + policyARN(g, *p) + "."}
+	a.ActsFor = model.Delegation{Service: principal} // the alarm is part of the policy, and outlives the policy's author
 	if in.PredefinedMetricSpecification != nil {
 		a.Queries, err = predefined(g, in.PredefinedMetricSpecification)
 	} else {
@@ -82,9 +83,9 @@ func customized(c *action.Call, in *autoscaling.CustomizedMetricSpecification) (
 		queries = []*autoscaling.TargetTrackingMetricDataQuery{{MetricStat: &autoscaling.TargetTrackingMetricStat{Metric: one, Stat: in.Statistic, Unit: in.Unit, Period: in.Period}}}
 	}
 	for _, x := range queries {
-		q := model.MetricQuery{ID: ptr.Val(x.Id), Expression: ptr.Val(x.Expression), Label: ptr.Val(x.Label), Hidden: !or(x.ReturnData, true)}
+		q := model.MetricQuery{ID: ptr.Val(x.Id), Expression: ptr.Val(x.Expression), Label: ptr.Val(x.Label), Hidden: !ptr.Or(x.ReturnData, true)}
 		if s := x.MetricStat; s != nil {
-			q.Metric, q.Stat, q.Unit, q.Period = model.Metric{Namespace: ptr.Val(s.Metric.Namespace), Name: ptr.Val(s.Metric.MetricName)}, ptr.Val(s.Stat), ptr.Val(s.Unit), int(or(s.Period, 60))
+			q.Metric, q.Stat, q.Unit, q.Period = model.Metric{Namespace: ptr.Val(s.Metric.Namespace), Name: ptr.Val(s.Metric.MetricName)}, ptr.Val(s.Stat), ptr.Val(s.Unit), int(ptr.Or(s.Period, 60))
 			for _, d := range s.Metric.Dimensions {
 				q.Metric.Dimensions = append(q.Metric.Dimensions, model.Dimension{Name: ptr.Val(d.Name), Value: ptr.Val(d.Value)})
 			}

@@ -55,6 +55,9 @@ type ScalingGroup struct {
 	Cooled  time.Time `since:"5"`
 	// ActsFor is the user or role with whose permissions it launches its instances.
 	ActsFor Delegation `since:"8"`
+	// RefreshActsFor takes the place of ActsFor while a refresh launches its desired configuration, and replaces it when
+	// the refresh succeeds. So a cancelled refresh does not lend its author's permissions to the group's own template.
+	RefreshActsFor Delegation `since:"8"`
 }
 
 // LaunchSource is a launch template or a launch configuration.

@@ -1,0 +1,115 @@
+package autoscaling
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// memberControl makes a group's calls about its own members. It is the only code in this package that acts as the
+// account's root, because a group must be able to scale in after its author was deleted. That is safe as long as an
+// instance becomes a member only through an authorized launch, or after checkAttach.
+type memberControl struct {
+	env  *kit.Env
+	root *action.Call
+}
+
+func controlMembers(ctx context.Context, env *kit.Env, tx *store.Tx, g *model.ScalingGroup) (memberControl, error) {
+	root, err := env.ActFor(ctx, tx, g.Owned, model.Delegation{}, groupARN(g))
+	return memberControl{env, root}, err
+}
+
+// checkAttach returns an error unless the caller may terminate an instance, as its group could.
+func (a *API) checkAttach(c *action.Call, i *model.Instance) error {
+	if err := a.Check(c, "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: []string{i.ID}}); err != nil || !i.NoAPITerminate {
+		return err
+	}
+	return a.Check(c, "ec2:ModifyInstanceAttribute", allowTermination(i.ID))
+}
+
+func allowTermination(instance string) *gen.ModifyInstanceAttributeRequest {
+	return &gen.ModifyInstanceAttributeRequest{InstanceId: &instance, DisableApiTermination: &gen.AttributeBooleanValue{Value: new(false)}}
+}
+
+func (m memberControl) modify(in *gen.ModifyInstanceAttributeRequest) error {
+	_, err := kit.Do[gen.ModifyInstanceAttributeResult](m.env, m.root, "ec2:ModifyInstanceAttribute", in)
+	return err
+}
+
+func (m memberControl) start(instance string) error {
+	_, err := kit.Do[gen.StartInstancesResult](m.env, m.root, "ec2:StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{instance}})
+	return err
+}
+
+// stop stops a member in spite of its stop protection. A member that cannot hibernate is stopped without its memory.
+func (m memberControl) stop(i *model.Instance, hibernate bool) error {
+	protect := func(on bool) error {
+		if !i.NoAPIStop {
+			return nil
+		}
+		return m.modify(&gen.ModifyInstanceAttributeRequest{InstanceId: &i.ID, DisableApiStop: &gen.AttributeBooleanValue{Value: &on}})
+	}
+	if err := protect(false); err != nil {
+		return err
+	}
+	in := &gen.StopInstancesRequest{InstanceIds: []string{i.ID}, Hibernate: &hibernate}
+	_, err := kit.Do[gen.StopInstancesResult](m.env, m.root, "ec2:StopInstances", in)
+	if hibernate && isRefusal(err) {
+		in.Hibernate = nil
+		_, err = kit.Do[gen.StopInstancesResult](m.env, m.root, "ec2:StopInstances", in)
+	}
+	return cmp.Or(protect(true), err)
+}
+
+// terminate terminates a member. As at AWS, termination protection does not apply to a group.
+func (m memberControl) terminate(instance string) error {
+	if ptr.Val(store.Instances.Get(m.root, instance)).NoAPITerminate {
+		if err := m.modify(allowTermination(instance)); err != nil {
+			return err
+		}
+	}
+	in := &gen.TerminateInstancesRequest{InstanceIds: []string{instance}}
+	_, err := kit.Do[gen.TerminateInstancesResult](m.env, m.root, "ec2:TerminateInstances", in)
+	return err
+}
+
+// tag gives a new member its group's tags. As at AWS, the user needs only the permission to tag the group.
+func (m memberControl) tag(instance string, tags []*gen.Tag) error {
+	if len(tags) == 0 {
+		return nil
+	}
+	_, err := kit.Do[gen.CreateTagsResult](m.env, m.root, "ec2:CreateTags", &gen.CreateTagsRequest{Resources: []string{instance}, Tags: tags})
+	return err
+}
+
+// register adds members to target groups. A refusal, such as for a deleted target group or a member that has just
+// stopped, must not block the group, so it is only logged.
+func (m memberControl) register(targetGroups []string, instances ...string) error {
+	for _, group := range targetGroups {
+		for _, id := range instances {
+			in := &elb.RegisterTargetsInput{TargetGroupArn: &group, Targets: []*elb.TargetDescription{{Id: &id}}}
+			if _, err := kit.Do[elb.RegisterTargetsOutput](m.env, m.root, "elasticloadbalancing:RegisterTargets", in); isRefusal(err) {
+				m.env.Log.Warn("a group could not register an instance", "target_group", group, "instance_id", id, "err", err)
+			} else if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// isRefusal reports whether an action rejected a request, as opposed to failing.
+func isRefusal(err error) bool {
+	e, ok := errors.AsType[*apierr.Error](err)
+	return ok && e.Status < http.StatusInternalServerError
+}

@@ -1,0 +1,4 @@
+package autoscaling
+
+// AlarmAllowed is the check that the service gives to alarms.
+var AlarmAllowed = (*API).alarmAllowed
