@@ -164,7 +164,7 @@ func TestTagRulesAndPaging(t *testing.T) {
 		return "Tags.member.1.ResourceId=web&Tags.member.1.Key=" + url.QueryEscape(key)
 	}
 	s.refused("ValidationError", "reserved", "CreateOrUpdateTags", tag("AWS:x"))
-	s.refused("ValidationError", "128", "CreateOrUpdateTags", tag(strings.Repeat("é", 129)))
+	s.refused("InvalidParameterValue", "128", "CreateOrUpdateTags", tag(strings.Repeat("é", 129))) // from the decoder
 	s.ok("autoscaling", "CreateOrUpdateTags", tag(strings.Repeat("é", 128)))
 	for n := range kit.MaxTags - 1 {
 		s.ok("autoscaling", "CreateOrUpdateTags", tag(fmt.Sprint(n)))

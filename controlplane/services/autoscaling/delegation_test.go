@@ -154,7 +154,7 @@ func TestRefreshLendsItsPermissionsOnlyOnSuccess(t *testing.T) {
 	s.amy("CancelInstanceRefresh", "SetDesiredCapacity DesiredCapacity=2", "is made=2")
 	s.wantFailure("iam:PassRole")
 
-	s.later += time.Hour
+	s.later += time.Minute // past the backoff
 	s.play("SetDesiredCapacity DesiredCapacity=1")
 	s.play(refreshTo + "3 Preferences.InstanceWarmup=0")
 	s.amy("is Successful=1", "SetDesiredCapacity DesiredCapacity=2", "is InService=2")
@@ -212,4 +212,18 @@ func TestAlarmsNeedExecutePolicy(t *testing.T) {
 	if err := allowed(own); err != nil || own.ActsFor.Service != "autoscaling.amazonaws.com" {
 		t.Errorf("the policy's own alarm acts for %+v: %v", own.ActsFor, err)
 	}
+}
+
+// EC2 does not stop a one-time Spot Instance. That must not block a group that wants it in its warm pool.
+func TestSpotInstancesStayOutOfWarmPools(t *testing.T) {
+	s := newScenario(t)
+	s.play("autoscaling:CreateLaunchConfiguration LaunchConfigurationName=spot InstanceType=t3.nano SpotPrice=1 ImageId=" + s.image)
+	s.play("group 0 1")
+	s.play("UpdateAutoScalingGroup LaunchConfigurationName=spot DesiredCapacity=1")
+	s.play("PutWarmPool ! cannot launch Spot")
+	s.play(useTemplate + "1")
+	s.play("PutWarmPool InstanceReusePolicy.ReuseOnScaleIn=true")
+	s.play("is spot=1 InService=1")
+	s.play("SetDesiredCapacity DesiredCapacity=0")
+	s.play("is spot=0 $1=0")
 }

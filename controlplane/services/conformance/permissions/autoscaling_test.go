@@ -25,7 +25,8 @@ func init() {
 		})
 		w.set(map[string]string{
 			"AutoScalingGroupName": *name, "ResourceId": *name, "InstanceId": instance,
-			"LaunchTemplateName": *name, "LaunchTemplateId": "", "Version": "1", "WeightedCapacity": "1", "InstanceRequirements": "", "InstancesDistribution": "",
+			"LaunchTemplateName": *name, "LaunchTemplateId": "", "Version": "1",
+			"WeightedCapacity": "1", "InstanceRequirements": "", "InstancesDistribution": "",
 		})
 	}
 }
