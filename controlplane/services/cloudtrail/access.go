@@ -83,16 +83,5 @@ func withRoleAndKey(c *action.Call, trail string, role, key *string) []wire.Reso
 func (a *API) requireLogAccess(c *action.Call, t *model.Trail) error {
 	stream := c.ARN("logs", "log-group:"+t.LogGroupName()+":log-stream:"+t.Account+"_CloudTrail_"+t.Region)
 	needs := []wire.Resource{{ARN: stream, Action: "logs:CreateLogStream"}, {ARN: stream, Action: "logs:PutLogEvents"}}
-	if err := a.env.Require(c, needs...); err == nil || t.LogRole == "" {
-		return err
-	}
-	d, err := a.env.Delegate(c, principal, t.LogRole, trailARN(t))
-	if err != nil {
-		return err
-	}
-	asRole, err := a.env.ActFor(c.Context, c.Tx, c.Owner(), d, trailARN(t))
-	if err != nil {
-		return err
-	}
-	return a.env.Require(asRole, needs...)
+	return a.env.RequireOfEither(c, principal, t.LogRole, trailARN(t), needs...)
 }

@@ -81,14 +81,7 @@ func decryptPermission(c *action.Call, id string) []wire.Resource {
 	if s == nil || s.KMSKey == "" {
 		return nil
 	}
-	key, _ := arn.Parse(s.KMSKey)
-	owner := *c // kit.UseKey searches only the call's account and region
-	owner.Account, owner.Region = key.Account, key.Region
-	out := kit.UseKey(&owner, s.KMSKey, "ec2", "Decrypt")
-	for i := range out {
-		out[i] = out[i].With("kms:CallerAccount", c.Account)
-	}
-	return out
+	return kit.UseKey(c, s.KMSKey, "ec2", "Decrypt")
 }
 
 func startResources(c *action.Call, in *ebs.StartSnapshotRequest) []wire.Resource {

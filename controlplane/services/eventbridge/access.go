@@ -140,17 +140,5 @@ func (a *API) requireTargetAccess(c *action.Call, rule string, t *model.EventTar
 	if target, _ := arn.Parse(t.ARN); target.Service != "sns" {
 		return nil
 	}
-	publish := wire.Resource{ARN: t.ARN, Action: "sns:Publish"}
-	if err := a.env.Require(c, publish); err == nil || t.Role == "" {
-		return err
-	}
-	d, err := a.env.Delegate(c, principal, t.Role, rule)
-	if err != nil {
-		return err
-	}
-	asRole, err := a.env.ActFor(c.Context, c.Tx, c.Owner(), d, rule)
-	if err != nil {
-		return err
-	}
-	return a.env.Require(asRole, publish)
+	return a.env.RequireOfEither(c, principal, t.Role, rule, wire.Resource{ARN: t.ARN, Action: "sns:Publish"})
 }

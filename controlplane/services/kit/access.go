@@ -39,6 +39,9 @@ func PassRole(role, service, user string) wire.Resource {
 // Keys that AWS manages, such as alias/aws/ebs, need no permission.
 func UseKey(c *action.Call, key, via string, operations ...string) (out []wire.Resource) {
 	k := envelope.Find(c, c.Account, c.Region, key)
+	if k == nil {
+ k = envelope.ByARN(c, key) // the key of a shared snapshot belongs to another account
+}
 	if k == nil || k.Managed {
 		return nil
 	}

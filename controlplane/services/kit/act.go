@@ -109,6 +109,23 @@ func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d mod
 	return &action.Call{Tx: tx, Context: ctx, Account: owner.Account, Region: owner.Region, Actor: source, Identity: who}, nil
 }
 
+// RequireOfEither returns an error unless the caller has some permissions, or a role that the caller passes has them.
+// role may be empty. It is for a resource that only delivers messages, and is checked once, when it is saved.
+func (e *Env) RequireOfEither(c *action.Call, service, role, source string, needs ...wire.Resource) error {
+	if err := e.Require(c, needs...); err == nil || role == "" {
+		return err
+	}
+	d, err := e.Delegate(c, service, role, source)
+	if err != nil {
+		return err
+	}
+	asRole, err := e.ActFor(c.Context, c.Tx, c.Owner(), d, source)
+	if err != nil {
+		return err
+	}
+	return e.Require(asRole, needs...)
+}
+
 // Check returns an error unless the caller may make a request, such as "ec2:StopInstances". It runs nothing.
 func (e *Env) Check(c *action.Call, name string, in wire.Input) error {
 	_, err := e.authorize(c, name, in)
