@@ -85,7 +85,8 @@ func (n network) build() {
 	put(n, store.InternetGateways, model.InternetGateway{ID: "igw-1", Owned: owner, VPC: "vpc-1"})
 	put(n, store.NATGateways, model.NATGateway{ID: "nat-1", VPC: "vpc-1", Subnet: "subnet-nat", Interface: "eni-nat", State: model.NATAvailable})
 	put(n, store.Peerings, model.Peering{
-		ID: "pcx-1", State: model.PeeringActive, Requester: model.PeeringSide{Owned: owner, VPC: "vpc-1"}, Accepter: model.PeeringSide{Owned: owner, VPC: "vpc-2"},
+		ID: "pcx-1", State: model.PeeringActive,
+		Requester: model.PeeringSide{Owned: owner, VPC: "vpc-1"}, Accepter: model.PeeringSide{Owned: owner, VPC: "vpc-2"},
 	})
 	for i, x := range []struct{ name, vpc, address, peer, gateway string }{
 		{"a", "vpc-1", "10.1.1.10", "10.2.0.0/16", "nat-1"}, {"b", "vpc-1", "10.1.2.10", "10.2.0.0/16", "igw-1"},

@@ -21,7 +21,8 @@ func blob(text string) string { return base64.StdEncoding.EncodeToString([]byte(
 
 // pair returns a certificate and its key as the members of a request have them.
 func pair(t *testing.T, curve elliptic.Curve, expires int) (certificate, key string) {
-	c, k := servicetest.Certificate(t, curve, x509.Certificate{DNSNames: []string{"a.example"}, NotAfter: time.Date(expires, 1, 1, 0, 0, 0, 0, time.UTC)})
+	template := x509.Certificate{DNSNames: []string{"a.example"}, NotAfter: time.Date(expires, 1, 1, 0, 0, 0, 0, time.UTC)}
+	c, k := servicetest.Certificate(t, curve, template)
 	return blob(string(c)), blob(string(k))
 }
 

@@ -25,7 +25,8 @@ func TestDenyOnAResourceOrItsTagHolds(t *testing.T) {
 		c.User(allowELB, servicetest.DenyIf("StringEquals", "aws:ResourceTag/team", "a")).Denied("%s", request)
 		c.User(allowELB, servicetest.DenyIf("StringEquals", "elasticloadbalancing:ResourceTag/team", "a")).Denied("%s", request)
 	}
-	c.User(allowELB, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", "team")).Denied(`RemoveTags {"ResourceArns":["$alb"],"TagKeys":["team"]}`)
+	c.User(allowELB, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", "team")).
+		Denied(`RemoveTags {"ResourceArns":["$alb"],"TagKeys":["team"]}`)
 }
 
 func TestConditionKeysHaveTheDefaults(t *testing.T) {
@@ -80,5 +81,5 @@ func TestTrustStoreNeedsItsParameter(t *testing.T) {
 		user.Denied(newStore, "new", name)
 		user.Denied(`ModifyTrustStore {"TrustStoreArn":"$store","CaCertificatesBundleS3Bucket":"ssm","CaCertificatesBundleS3Key":%q}`, name)
 	}
-	c.User(allowELB, kit.AllowAll("ssm:GetParameter*")).Do(newStore, "new", "ca")
+	c.User(allowELB, kit.AllowAll("ssm:GetParameter")).Do(newStore, "new", "ca")
 }

@@ -37,7 +37,8 @@ func setup(t *testing.T) *servicetest.Caller {
 	v["nlb"] = c.Do(balancer, "nlb", "network").Get("LoadBalancers.0.LoadBalancerArn")
 	v["web"] = c.Do(newGroup, "web", "HTTP").Get("TargetGroups.0.TargetGroupArn")
 	v["tcp"] = c.Do(newGroup, "tcp", "TCP").Get("TargetGroups.0.TargetGroupArn")
-	v["listener"] = c.Do(`CreateListener {"LoadBalancerArn":"$alb","Protocol":"HTTP","Port":80,"DefaultActions":%s}`, toWeb).Get("Listeners.0.ListenerArn")
+	v["listener"] = c.Do(`CreateListener {"LoadBalancerArn":"$alb","Protocol":"HTTP","Port":80,"DefaultActions":%s}`, toWeb).
+		Get("Listeners.0.ListenerArn")
 	v["rule"] = c.Do(newRule, 1, anyPath, toWeb).Get("Rules.0.RuleArn")
 
 	ca, key := servicetest.Certificate(t, elliptic.P256(), x509.Certificate{IsCA: true, BasicConstraintsValid: true})
@@ -255,7 +256,8 @@ func TestOtherAccountsAndRegionsFindNothing(t *testing.T) {
 	c := setup(t)
 	for _, other := range []*servicetest.Caller{c.Root(servicetest.Operator, servicetest.Region), c.Root(servicetest.Account, "us-east-1")} {
 		for resource, code := range map[string]string{
-			"$alb": "LoadBalancerNotFound", "$web": "TargetGroupNotFound", "$listener": "ListenerNotFound", "$rule": "RuleNotFound", "$store": "TrustStoreNotFound",
+			"$alb": "LoadBalancerNotFound", "$web": "TargetGroupNotFound", "$listener": "ListenerNotFound",
+			"$rule": "RuleNotFound", "$store": "TrustStoreNotFound",
 		} {
 			other.Refused(code, `DescribeTags {"ResourceArns":[%q]}`, resource)
 		}

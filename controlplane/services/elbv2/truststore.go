@@ -38,18 +38,18 @@ func (b bundles) register(r *wire.Registry[*action.Call]) {
 
 // read returns the certificates of a bundle, encoded again: nothing else of it reaches a host.
 func (b bundles) read(c *action.Call, bucket, key string) (out []string, err error) {
-	text := ""
-	if bucket == parameterBucket {
-		if err = b.Check(c, "ssm:GetParameter", &ssm.GetParameterRequest{Name: &key}); err == nil {
-			text, err = b.Parameter(c, key)
-		}
+	notFound := apierr.New("CaCertificatesBundleNotFound", "Put the bundle into a parameter (aws ssm put-parameter --tier Advanced), "+
+		"and give '%s' as the bucket and the parameter's name as the key", parameterBucket)
+	if bucket != parameterBucket {
+		return nil, notFound
 	}
-	if err != nil && apierr.From(err).Status != http.StatusBadRequest {
+	got, err := kit.Do[ssm.GetParameterResult](b.Env, c, "ssm:GetParameter", &ssm.GetParameterRequest{Name: &key, WithDecryption: new(true)})
+	if err != nil && apierr.From(err).Status == http.StatusBadRequest {
+		return nil, notFound
+	} else if err != nil {
 		return nil, err // such as a missing permission
 	}
-	if text == "" || err != nil {
-		return nil, apierr.New("CaCertificatesBundleNotFound", "Put the bundle into a parameter (aws ssm put-parameter --tier Advanced), and give '%s' as the bucket and the parameter's name as the key", parameterBucket)
-	}
+	text := *got.Parameter.Value
 	for block, rest := pem.Decode([]byte(strings.TrimPrefix(text, "\ufeff"))); block != nil; block, rest = pem.Decode(rest) {
 		if x, err := x509.ParseCertificate(block.Bytes); err != nil || !x.IsCA {
 			return nil, apierr.New("InvalidCaCertificatesBundle", "Part %d of the bundle is not the certificate of an authority", len(out)+1)

@@ -41,7 +41,8 @@ func TestRuleRefusals(t *testing.T) {
 
 func TestLock(t *testing.T) {
 	c := setup(t)
-	const unlock, update, remove = `UnlockRule {"identifier":"$id"}`, `UpdateRule {"identifier":"$id","Description":"x"}`, `DeleteRule {"identifier":"$id"}`
+	const unlock = `UnlockRule {"identifier":"$id"}`
+	const update, remove = `UpdateRule {"identifier":"$id","Description":"x"}`, `DeleteRule {"identifier":"$id"}`
 	c.Refused("ConflictException: not locked", unlock)
 	c.Do(lock, 30).Want("LockState", "locked")
 	c.Refused("ConflictException", update)

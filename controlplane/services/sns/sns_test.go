@@ -54,7 +54,7 @@ func TestTopicAttributes(t *testing.T) {
 	c.Refused("InvalidParameter: not supported", setAttribute, "FifoTopic", "true")
 }
 
-// The conformance tests do not see keys and roles inside maps. Whoever accepts one of these must add its permission.
+// The conformance tests do not see keys and roles inside maps. Accepting one of these requires adding its permission.
 func TestAttributesThatNameKeysOrRolesAreRefused(t *testing.T) {
 	c := setup(t, false)
 	const role = "arn:aws:iam::" + servicetest.Account + ":role/admin"
@@ -187,6 +187,7 @@ func TestPolicies(t *testing.T) {
 	user.Denied(subscribe, "http", "http://a.example")
 	user.Denied(subscribe, "https", "https://outside.example")
 	user.Do(subscribe, "https", "https://a.example")
-	c.User(all, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", "team")).Denied(`UntagResource {"ResourceArn":"$topic","TagKeys":["team"]}`)
+	c.User(all, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", "team")).
+		Denied(`UntagResource {"ResourceArn":"$topic","TagKeys":["team"]}`)
 	c.User(kit.AllowAll("sns:CreateTopic")).Denied(`CreateTopic {"Name":"a","Tags":[{"Key":"a","Value":""}]}`)
 }
