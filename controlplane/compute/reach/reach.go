@@ -164,7 +164,7 @@ func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 	return out
 }
 
-// openPorts are ports that rules of either end name.
+// openPorts returns the ports to try for a query without one: those where a rule or an ACL entry of either end begins or ends.
 func openPorts(r store.Reader, from, to end) []int {
 	out := []int{443}
 	for _, e := range []end{from, to} {
@@ -175,6 +175,14 @@ func openPorts(r store.Reader, from, to end) []int {
 			for rule := range store.SecurityRules.By(r, "group", g) {
 				if hasPorts(rule.Protocol) && !slices.Contains(out, rule.FromPort) {
 					out = append(out, rule.FromPort)
+				}
+			}
+		}
+		for acl := range store.NetworkACLs.By(r, "vpc", e.eni.VPC) {
+			for _, entry := range acl.Entries {
+				port := map[bool]int{true: entry.FromPort, false: entry.ToPort + 1}[entry.Allow]
+				if entry.ToPort > 0 && port > 0 && port <= 65535 && !slices.Contains(out, port) {
+					out = append(out, port)
 				}
 			}
 		}

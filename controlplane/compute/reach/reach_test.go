@@ -236,6 +236,14 @@ func TestWalkTakesOpenMembersFromTheRules(t *testing.T) {
 	})
 }
 
+func TestWalkWithoutAPortTriesPortsThatAnACLAllows(t *testing.T) {
+	inNetwork(t, deny("b", 10, false, 443), func(n network) {
+		if got := reach.Walk(n, reach.Query{Source: "i-a", Destination: "i-b", Header: model.Header{Protocol: "tcp"}}); !got.Found {
+			t.Errorf("only port 443 is denied, and no path is found: %+v", got.Obstacles)
+		}
+	})
+}
+
 func TestAlikeInSeparatesInstancesThatARuleTellsApart(t *testing.T) {
 	twin := edit(store.Interfaces, "eni-a", func(i *model.Interface) { i.ID, i.Instance, i.MAC, i.PrivateIP = "eni-d", "i-d", "d", ip("10.1.1.11") })
 	oneAddress := admit("b", model.SecurityRule{Protocol: "-1", CIDR: cidr("10.1.1.11/32")})

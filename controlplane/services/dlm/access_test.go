@@ -32,9 +32,9 @@ func TestRoleMustBePassedAndTrustTheService(t *testing.T) {
 	root.Vars["id"] = root.User(onlyDLM, passRole).Do(create).Get("PolicyId")
 
 	// Another user's policy is no way around iam:PassRole.
-	limited.Denied(`UpdateLifecyclePolicy {"PolicyId":"$id","RetainInterval":2}`)
-	limited.Do(`UpdateLifecyclePolicy {"PolicyId":"$id","State":"DISABLED","Description":"off"}`)
-	limited.Denied(`UpdateLifecyclePolicy {"PolicyId":"$id","State":"ENABLED"}`)
+	limited.Denied(`UpdateLifecyclePolicy {"policyId":"$id","RetainInterval":2}`)
+	limited.Do(`UpdateLifecyclePolicy {"policyId":"$id","State":"DISABLED","Description":"off"}`)
+	limited.Denied(`UpdateLifecyclePolicy {"policyId":"$id","State":"ENABLED"}`)
 	limited.Refused("InvalidRequestException: reserved", `TagResource {"resourceArn":"arn:aws:dlm:`+region+`:`+me+`:policy/$id","Tags":{"aws:a":"b"}}`)
 }
 

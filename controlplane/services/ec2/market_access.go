@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -38,13 +39,20 @@ func (a *API) delegateFleet(c *action.Call, f *model.Fleet) (err error) {
 
 // checkFleetLaunch returns an error unless the caller may run a fleet's launch, with the tags that the fleet adds.
 func (a *API) checkFleetLaunch(c *action.Call, l *launch) error {
+	if c.Identity.IsRoot() {
+		return nil
+	}
 	in := *l.in
 	in.TagSpecifications = nil
 	for _, kind := range slices.Sorted(maps.Keys(l.tags)) {
-		if len(l.tags[kind]) > 0 {
-			tags := kit.TagList(l.tags[kind], func(k, v *string) *gen.Tag { return &gen.Tag{Key: k, Value: v} })
-			in.TagSpecifications = append(in.TagSpecifications, &gen.TagSpecification{ResourceType: &kind, Tags: tags})
+		own := l.tags[kind].Clone()
+		if maps.DeleteFunc(own, func(key, _ string) bool { return kit.ReservedTag(key) }); len(own) > 0 {
+			in.TagSpecifications = append(in.TagSpecifications, &gen.TagSpecification{ResourceType: &kind, Tags: resource.ToTags(own)})
 		}
+	}
+	// A request that cannot be resolved has no condition keys, and would be authorized too leniently.
+	if _, err := a.resolve(c, &in); err != nil {
+		return err
 	}
 	return a.env.Check(c, "ec2:RunInstances", &in)
 }
@@ -52,8 +60,8 @@ func (a *API) checkFleetLaunch(c *action.Call, l *launch) error {
 // checkSpotLaunch returns an error unless the caller may run a Spot request's launch by one of the two actions that
 // create such requests.
 func (a *API) checkSpotLaunch(c *action.Call, in gen.RunInstancesRequest) error {
-	if _, err := a.withTemplate(c, &in); err != nil {
-		in.LaunchTemplate = nil // it was deleted, and the request has its values
+	if _, err := a.resolve(c, &in); err != nil {
+		in.LaunchTemplate = nil // it may have been deleted, and the request has its values
 	}
 	err := a.env.Check(c, "ec2:RunInstances", &in)
 	if err == nil {

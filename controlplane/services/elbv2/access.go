@@ -26,7 +26,6 @@ const (
 
 var unsetKeys = map[string]string{
 	"CreateLoadBalancer " + keyProtocol: "only Classic Load Balancers are created together with their listeners",
-	"AddTags " + keyCreateAction:        "it is set when a resource is created with tags, not when AddTags is called directly",
 }
 
 // resources says what a request is about. As at AWS, the caller needs no permission on the certificates, subnets, security

@@ -18,8 +18,14 @@ import (
 func TestDocumentedConditionKeysAreSet(t *testing.T) {
 	eachService(t, func(t *testing.T, w *world, s kit.Service, actions []*wire.Action[*action.Call]) {
 		missing, used := map[string][]string{}, map[string]bool{}
+		implied := map[string][]wire.Resource{} // by the action that a request needs besides its own, such as ec2:CreateTags
 		for _, a := range actions {
-			for _, key := range w.missingKeys(a) {
+			for _, r := range w.resources(a, w.requests(a)[0]) {
+				implied[r.Action] = append(implied[r.Action], r)
+			}
+		}
+		for _, a := range actions {
+			for _, key := range w.missingKeys(a, implied[a.Of.Action(a.Name)]) {
 				if entry := s.Unset(a.Name, key); entry != "" {
 					used[entry] = true
 				} else if !slices.Contains(missing[key], a.Name) {
@@ -39,7 +45,7 @@ func TestDocumentedConditionKeysAreSet(t *testing.T) {
 }
 
 // missingKeys returns the documented keys of an action that none of its sample requests sets.
-func (w *world) missingKeys(a *wire.Action[*action.Call]) (missing []string) {
+func (w *world) missingKeys(a *wire.Action[*action.Call], implied []wire.Resource) (missing []string) {
 	rows := authref.Of(a.Of.Action(a.Name))
 	if rows == nil {
 		w.t.Errorf("%s is not in the authorization reference: run go generate in kit/authref", a.Name)
@@ -61,6 +67,9 @@ func (w *world) missingKeys(a *wire.Action[*action.Call]) (missing []string) {
 		}
 		anyType = anyType || row.Resource != "*" && len(these) > 0
 		for _, key := range row.Keys {
+			if strings.HasSuffix(key, ":CreateAction") { // only a request that creates a resource can set it
+				these = append(these, implied...)
+			}
 			if len(these) > 0 && applies(a, key, these) && !slices.ContainsFunc(these, func(r wire.Resource) bool { return has(r, key) }) {
 				missing = append(missing, key)
 			}
