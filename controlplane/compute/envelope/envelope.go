@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/seal"
 )
 
@@ -34,16 +35,21 @@ const (
 // NewKey makes a key of an account. The caller has filled in what its user says of it.
 func NewKey(tx *store.Tx, keys *seal.Keyring, k model.KMSKey) (*model.KMSKey, error) {
 	if k.ID == "" {
-		b := make([]byte, 16)
-		_, _ = rand.Read(b)
-		b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80 // a random UUID (RFC 9562)
-		k.ID = uuid(b)
+		k.ID = NewKeyID()
 	}
 	k.Created = tx.Now()
 	if err := Rotate(keys, &k, tx.Now(), false); err != nil {
 		return nil, err
 	}
 	return &k, store.KMSKeys.Put(tx, &k)
+}
+
+// NewKeyID returns a random UUID (RFC 9562).
+func NewKeyID() string {
+	b := make([]byte, 16)
+	_, _ = rand.Read(b)
+	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
+	return uuid(b)
 }
 
 // uuid writes 16 bytes as the id of a key.
@@ -71,23 +77,23 @@ func place(k *model.KMSKey, number int) string { return fmt.Sprintf("kms-key/%s/
 func AliasID(account, region, name string) string { return store.Key(account, region, name) }
 
 // Find returns the key that an account means by an id, an ARN, or an alias or its ARN. It is nil if there is none.
-func Find(r store.Reader, account, region, said string) *model.KMSKey {
-	if rest, ok := strings.CutPrefix(said, "arn:aws:kms:"+region+":"+account+":"); ok {
-		said = rest
+func Find(r store.Reader, account, region, name string) *model.KMSKey {
+	if rest, ok := strings.CutPrefix(name, arn.Of("kms", region, account, "")); ok {
+		name = rest
 		if id, ok := strings.CutPrefix(rest, "key/"); ok {
-			said = id
+			name = id
 		} else if !strings.HasPrefix(rest, "alias/") {
 			return nil
 		}
 	}
-	if strings.HasPrefix(said, "alias/") {
-		a := store.KMSAliases.Get(r, AliasID(account, region, said))
+	if strings.HasPrefix(name, "alias/") {
+		a := store.KMSAliases.Get(r, AliasID(account, region, name))
 		if a == nil {
 			return nil
 		}
-		said = a.Key
+		name = a.Key
 	}
-	k := store.KMSKeys.Get(r, said)
+	k := store.KMSKeys.Get(r, name)
 	if k == nil || !k.OwnedBy(account, region) {
 		return nil
 	}
@@ -126,7 +132,7 @@ func DefaultPolicy(account string) string {
     "Sid" : "Enable IAM User Permissions",
     "Effect" : "Allow",
     "Principal" : {
-      "AWS" : "arn:aws:iam::` + account + `:root"
+      "AWS" : "` + arn.Root(account) + `"
     },
     "Action" : "kms:*",
     "Resource" : "*"

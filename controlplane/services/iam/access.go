@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Access decides what callers may do, by the policies of their account. An account's root may do
@@ -98,9 +99,9 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 		if err != nil {
 			return worst, err
 		}
-		key := keyOf(c.Tx, r)
+		key, owner := keyOf(c.Tx, r), c.Account
 		if key != nil {
-			policies = underKey(policies, key)
+			policies, r, owner = underKey(c, policies, key), withKeyConditions(c, r, key), key.Account
 		}
 		cases, ok := casesOf(r.Keys)
 		if !ok {
@@ -111,7 +112,7 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 			if len(keys) > 0 {
 				ctx = common.With(keys)
 			}
-			d := policy.Decide(&policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: c.Account, Context: ctx}, policies)
+			d := policy.Decide(&policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: owner, Context: ctx}, policies)
 			if key != nil && d.Effect == policy.ImplicitDeny {
 				if g := grantOf(c.Tx, key, who.Principal, r); g != nil {
 					d = policy.Decision{By: []policy.Match{{Policy: "the grant " + g.ID, Sort: policy.OfResource, Statement: new(policy.Statement)}}}
@@ -125,8 +126,8 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 	return worst, nil
 }
 
-// stands refuses a call whose key has ended. The server that checked the signature may not have known yet;
-// this one judges by a state that has all that was answered before.
+// stands refuses a call whose access key has ended, which the server that checked the signature may not know yet. It also
+// refuses a session of a user who was renamed: the name in its token may now be another user's.
 func stands(c *action.Call) error {
 	id := c.Identity.AccessKey
 	if s := c.Identity.Session; s != nil {
@@ -135,7 +136,7 @@ func stands(c *action.Call) error {
 	if id == "" {
 		return nil
 	}
-	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(time.Now()) {
+	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(time.Now()) || c.Identity.Session != nil && k.User != c.Identity.User {
 		return auth.Unknown(c.Identity.Service)
 	}
 	return nil
@@ -166,6 +167,9 @@ func callerOf(c *action.Call) (*caller, error) {
 		out.Identity = store.Identities.Get(c.Tx, out.session.Role)
 	default:
 		out.Identity = store.Identities.First(c.Tx, "name", store.IAMName(c.Identity.Account, model.IAMUser, c.Identity.User))
+		if s := out.session; s != nil && out.Identity != nil && !s.Issued.IsZero() && out.Created.After(s.Issued) {
+			out.Identity = nil // the session belongs to an earlier user of that name
+		}
 	}
 	if out.Identity == nil { // it is gone, and what was signed with it ends
 		return nil, apierr.WithStatus(403, "InvalidClientTokenId", "The security token included in the request is invalid.")
@@ -186,7 +190,7 @@ func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
 	if who.Identity != nil {
 		out, err = stored.of(r, who.Identity)
 	} else if who.session != nil && who.session.Federated != "" { // by the account's root, who may do everything
-		all, err := stored.managed(r, who.Principal.Account, "arn:aws:iam::aws:policy/AdministratorAccess")
+		all, err := stored.managed(r, who.Principal.Account, arn.IAM(everyAccount, "policy/AdministratorAccess"))
 		if err != nil {
 			return nil, err
 		}
@@ -199,8 +203,11 @@ func (who *caller) policies(r store.Reader) (*policy.Policies, error) {
 		out.Session = []policy.Attached{}
 	}
 	for i, text := range who.session.Policies {
-		p, err := stored.read(policy.Identity, "of the session", text)
-		if strings.HasPrefix(text, "arn:") {
+		p := policy.Attached{Name: text, Policy: new(policy.Policy)} // a managed policy that was deleted allows nothing
+		switch {
+		case !arn.Is(text):
+			p, err = stored.read(policy.Identity, "of the session", text)
+		case policyNamed(r, who.Principal.Account, text) != nil:
 			p, err = stored.managed(r, who.Principal.Account, text)
 		}
 		if err != nil {

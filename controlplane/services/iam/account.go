@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -144,8 +145,9 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 			out.GroupDetailList = append(out.GroupDetailList, &iam.GroupDetail{GroupName: &i.Name, GroupId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created,
 				GroupPolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy)})
 		default:
-			d := &iam.RoleDetail{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags), AssumeRolePolicyDocument: encoded(i.Role.Trust),
-				RolePolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), InstanceProfileList: []*iam.InstanceProfile{}}
+			d := &iam.RoleDetail{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
+				AssumeRolePolicyDocument: encoded(ShowPolicy(c, policy.Trust, i.Role.Trust)),
+				RolePolicyList:           policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), InstanceProfileList: []*iam.InstanceProfile{}}
 			for p := range store.InstanceProfiles.By(c.Tx, "role", i.ID) {
 				d.InstanceProfileList = append(d.InstanceProfileList, profileOf(c, p))
 			}

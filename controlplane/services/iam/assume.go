@@ -2,7 +2,6 @@ package iam
 
 import (
 	"net/http"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -27,10 +26,9 @@ func WhoAmI(c *action.Call) (arn, id string) {
 	return who.Identity.ARN(), who.Identity.ID
 }
 
-// Assume returns a role that the caller may take on. By the role's trust policy and, where that
-// leaves it to them, by the caller's own. keys are condition keys of the request, such as
-// sts:ExternalId; tagged says that it sets tags of the session.
-func Assume(c *action.Call, arn string, keys map[string][]string, tagged bool) (*model.Identity, error) {
+// Assume returns the role that the caller may assume. permissions are the actions that the request needs on that role,
+// such as sts:AssumeRole and sts:TagSession, with their condition keys.
+func Assume(c *action.Call, permissions []wire.Resource) (*model.Identity, error) {
 	who, err := callerOf(c)
 	if err != nil {
 		return nil, err
@@ -38,58 +36,47 @@ func Assume(c *action.Call, arn string, keys map[string][]string, tagged bool) (
 	if who.Principal.Kind == policy.Root {
 		return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Roles may not be assumed by root accounts. Use a key of a user.")
 	}
-	names := []string{"sts:AssumeRole"}
-	if tagged {
-		names = append(names, "sts:TagSession")
-	}
-	role, v, err := assumable(c, who, arn, keys, names...)
+	role, v, err := assumable(c, who, permissions)
 	if err == nil && v.Effect != policy.Allowed {
-		err = refusal("AccessDenied", who.Principal, v.about, v.Decision)
+		return nil, refusal("AccessDenied", who.Principal, v.about, v.Decision)
 	}
-	if err != nil {
-		return nil, err
-	}
-	return role, nil
+	return role, err
 }
 
-// assumable decides whether a caller may take on a role, by its trust policy and the caller's own.
-func assumable(c *action.Call, who *caller, arn string, keys map[string][]string, names ...string) (*model.Identity, verdict, error) {
-	about := wire.Resource{ARN: arn, Action: names[0], Keys: keys}
-	role := roleNamed(c.Tx, arn)
-	if role == nil { // which roles another account has is its own business
-		return nil, verdict{Decision: policy.Decision{Effect: policy.ImplicitDeny, Missing: policy.OfResource}, about: about}, nil
+// AssumeByToken is Assume for the holder of a verified token. provider is the ARN of the token's OIDC provider.
+func AssumeByToken(c *action.Call, provider string, permissions []wire.Resource) (*model.Identity, error) {
+	role, v, err := assumable(c, &caller{Principal: policy.Principal{Kind: policy.Federated, Name: provider}}, permissions)
+	if err == nil && v.Effect != policy.Allowed {
+		return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Not authorized to perform %s", v.about.Action)
+	}
+	return role, err
+}
+
+// assumable decides permissions on one role, by its trust policy and the caller's own policies.
+func assumable(c *action.Call, who *caller, permissions []wire.Resource) (*model.Identity, verdict, error) {
+	v := verdict{Decision: policy.Decision{Effect: policy.ImplicitDeny, Missing: policy.OfResource}, about: permissions[0]}
+	role := identityAt(c, v.about.ARN)
+	if role == nil || role.Kind != model.IAMRole { // the answer must not reveal which roles another account has
+		return nil, v, nil
 	}
 	policies, err := who.policies(c.Tx)
 	if err != nil {
-		return nil, verdict{}, err
+		return nil, v, err
 	}
-	trust, err := stored.read(policy.Trust, "of the role "+role.Name, role.Role.Trust)
+	trust, err := trustOf(c, role)
 	if err != nil {
-		return nil, verdict{}, err
+		return nil, v, err
 	}
-	policies.Resource, policies.Required = &trust, true
-	ctx := who.context(c).With(contextOf(keys))
-	setRoleKeys(ctx, role)
-	v := verdict{context: ctx, about: about, policies: policies}
-	for _, name := range names {
-		v.about.Action = name
-		v.Decision = policy.Decide(&policy.Request{Principal: who.Principal, Action: name, Resource: arn, Context: ctx}, policies)
+	v.policies = policies.Under(trust)
+	for _, v.about = range permissions {
+		v.context = who.context(c).With(contextOf(v.about.Keys))
+		setRoleKeys(v.context, role)
+		v.Decision = policy.Decide(&policy.Request{Principal: who.Principal, Action: v.about.Action, Resource: role.ARN(), Context: v.context}, v.policies)
 		if v.Effect != policy.Allowed {
 			break
 		}
 	}
 	return role, v, nil
-}
-
-// AssumeByToken returns a role that somebody may take on for whom an issuer vouches. keys are what its token says.
-func AssumeByToken(c *action.Call, arn, issuer string, keys map[string][]string) (*model.Identity, error) {
-	who := &caller{Principal: policy.Principal{Kind: policy.Federated, Name: issuer}}
-	keys["aws:FederatedProvider"] = []string{issuer}
-	role, v, err := assumable(c, who, arn, keys, "sts:AssumeRoleWithWebIdentity")
-	if err == nil && v.Effect != policy.Allowed {
-		return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Not authorized to perform sts:AssumeRoleWithWebIdentity")
-	}
-	return role, err
 }
 
 // GuestRole returns the role that an instance's guests have by its profile, or nil. allowed says that
@@ -107,8 +94,8 @@ func GuestRole(r store.Reader, i *model.Instance) (role *model.Identity, allowed
 }
 
 // Trusts implements kit.Access.
-func (*Access) Trusts(_ store.Reader, role *model.Identity, service, source string) (bool, error) {
-	trust, err := stored.read(policy.Trust, "of the role "+role.Name, role.Role.Trust)
+func (*Access) Trusts(r store.Reader, role *model.Identity, service, source string) (bool, error) {
+	trust, err := trustOf(r, role)
 	if err != nil {
 		return false, err
 	}
@@ -116,19 +103,6 @@ func (*Access) Trusts(_ store.Reader, role *model.Identity, service, source stri
 	setRoleKeys(ctx, role)
 	request := &policy.Request{Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sts:AssumeRole", Resource: role.ARN(), Context: ctx}
 	return policy.Decide(request, &policy.Policies{Resource: &trust, Required: true}).Effect == policy.Allowed, nil
-}
-
-// roleNamed returns the role of an ARN, of any account, or nil.
-func roleNamed(r store.Reader, arn string) *model.Identity {
-	f := strings.SplitN(arn, ":", 6)
-	if len(f) != 6 {
-		return nil
-	}
-	role := store.Identities.First(r, "name", store.IAMName(f[4], model.IAMRole, f[5][strings.LastIndexByte(f[5], '/')+1:]))
-	if role == nil || role.ARN() != arn {
-		return nil
-	}
-	return role
 }
 
 // CheckSession refuses policies that a session in an account cannot have.

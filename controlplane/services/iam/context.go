@@ -1,6 +1,7 @@
 package iam
 
 import (
+	"encoding/json"
 	"maps"
 	"strconv"
 	"strings"
@@ -37,7 +38,10 @@ var CallerKeys = []string{
 // that begin with aws:. As tags, the keys also reach a service that acts for the session later (kit.Delegate).
 const sessionKeyPrefix = "aws:key/"
 
-// SetSessionKey gives a session a condition key that holds in all its requests. Values must not contain a newline.
+// TransitiveTags is the session key with the keys of the tags that a chained session inherits. Policies do not see it.
+const TransitiveTags = "transitive"
+
+// SetSessionKey gives a session a condition key that holds in all its requests.
 func SetSessionKey(s *action.Session, key string, values ...string) {
 	if len(values) == 0 {
 		return
@@ -45,15 +49,16 @@ func SetSessionKey(s *action.Session, key string, values ...string) {
 	if s.Tags == nil {
 		s.Tags = map[string]string{}
 	}
-	s.Tags[sessionKeyPrefix+key] = strings.Join(values, "\n")
+	text, _ := json.Marshal(values) // it cannot fail for strings
+	s.Tags[sessionKeyPrefix+key] = string(text)
 }
 
 // SessionKey returns the values that SetSessionKey gave to a key. The session may be nil.
-func SessionKey(s *action.Session, key string) []string {
-	if s == nil || s.Tags[sessionKeyPrefix+key] == "" {
+func SessionKey(s *action.Session, key string) (values []string) {
+	if s == nil || json.Unmarshal([]byte(s.Tags[sessionKeyPrefix+key]), &values) != nil {
 		return nil
 	}
-	return strings.Split(s.Tags[sessionKeyPrefix+key], "\n")
+	return values
 }
 
 // context returns the condition keys that do not depend on the resource.
@@ -66,7 +71,9 @@ func (who *caller) context(c *action.Call) policy.Context {
 	if s := who.session; s != nil {
 		for k, v := range s.Tags {
 			if key, ok := strings.CutPrefix(k, sessionKeyPrefix); ok {
-				out.Set(key, SessionKey(s, key)...)
+				if key != TransitiveTags {
+					out.Set(key, SessionKey(s, key)...)
+				}
 				continue
 			}
 			maps.DeleteFunc(tags, func(have, _ string) bool { return folded(have) == folded(k) }) // it replaces the role's tag

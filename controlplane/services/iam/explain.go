@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Explanation says what was decided of somebody's call, and by what.
@@ -63,7 +64,7 @@ func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call)
 	v := verdict{about: about, context: caller.context(c)}
 	switch {
 	case about.Action == "sts:AssumeRole":
-		_, v, err = assumable(c, caller, about.ARN, about.Keys, about.Action)
+		_, v, err = assumable(c, caller, []wire.Resource{about})
 	case unasked[about.Action]:
 		out.Because = "everybody may"
 	case !c.Identity.IsRoot():
@@ -143,9 +144,10 @@ func roleIdentity(i *model.Identity, session string) *action.Identity {
 }
 
 // ResourceNamed returns something of IAM as policies see it.
-func ResourceNamed(c *action.Call, arn string) wire.Resource {
-	out := wire.Resource{ARN: arn, Keys: map[string][]string{}}
-	for k, v := range tagsAt(c, arn) {
+func ResourceNamed(c *action.Call, name string) wire.Resource {
+	out := wire.Resource{ARN: name, Keys: map[string][]string{}}
+	a, _ := arn.Parse(name)
+	for k, v := range resourceTags(c, a) {
 		out.Keys["aws:ResourceTag/"+k], out.Keys["iam:ResourceTag/"+k] = []string{v}, []string{v}
 	}
 	return out

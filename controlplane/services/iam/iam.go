@@ -7,13 +7,13 @@ import (
 	"encoding/base32"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -23,7 +23,7 @@ type registry = wire.Registry[*action.Call]
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	env.Access = new(Access)
-	return kit.Service{API: iam.Service, Register: register}
+	return kit.Service{API: iam.Service, Register: register, Tags: resourceTags, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys}
 }
 
 func register(r *kit.Registry) {
@@ -104,7 +104,7 @@ func limit(what string, have, most int) error {
 const (
 	maxUsers, maxGroups, maxRoles, maxProfiles, maxPolicies = 5000, 300, 1000, 1000, 1500
 
-	maxAttached, maxGroupsOfUser, maxKeys, maxVersions, maxTags = 10, 10, 2, 5, 50
+	maxAttached, maxGroupsOfUser, maxKeys, maxVersions = 10, 10, 2, 5
 
 	maxManagedSize, maxUserSize, maxGroupSize, maxRoleSize, maxTrustSize = 6144, 2048, 5120, 10240, 8192
 )
@@ -134,29 +134,12 @@ func checkPath(path *string) (string, error) {
 	return p, nil
 }
 
-// pages are how all of IAM's lists are read.
-var pages = wire.PageLimits{Min: 1, Max: 1000}
+var pager = kit.Pager{Max: 1000, Default: 100, Invalid: "ValidationError"}
 
-// page returns the part of a list that a request asks for. The list is in the order of key.
-func page[T any](c *action.Call, of string, marker *string, items *int64, all []T, key func(T) string) (rows []T, truncated *bool, next *string, err error) {
-	if items == nil {
-		items = new(int64(100))
-	}
-	p, err := pages.Page(store.Key("iam", of, c.Account), 0, items, marker)
-	if err != nil {
-		return nil, nil, nil, invalid("Invalid Marker or MaxItems. Use the marker of the answer before, unchanged, in the same action.")
-	}
-	rows, next = wire.Take(p, func(yield func(T) bool) {
-		for _, row := range all {
-			if !yield(row) {
-				return
-			}
-		}
-	}, key, func(T) bool { return true })
-	if rows == nil {
-		rows = []T{} // clients want the list, also if nothing is in it
-	}
-	return rows, new(next != nil), next, nil
+// page returns the part of a list that a request asks for, which is never nil. The list is in the order of key.
+func page[T any](c *action.Call, name string, marker *string, items *int64, all []T, key func(T) string) ([]T, *bool, *string, error) {
+	rows, next, err := kit.Page(c, pager, items, marker, kit.Listing[T]{Name: "iam" + name, Rows: slices.Values(all), Key: key})
+	return append([]T{}, rows...), new(next != nil), next, err
 }
 
 // mapped converts a list for an answer; it is never nil.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -67,7 +68,7 @@ func (k kind) list(c *action.Call, path *string) (out []*model.Identity) {
 func nameOf(i *model.Identity) string { return folded(i.Name) }
 
 // create puts a new identity. more adds what its kind has besides.
-func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []*iam.Tag, more func(*model.Identity) error) (*model.Identity, error) {
+func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []wire.Tag, more func(*model.Identity) error) (*model.Identity, error) {
 	if err := checkName(k.says+"Name", ptr.Val(name)); err != nil {
 		return nil, err
 	}
@@ -129,6 +130,9 @@ func (k kind) rename(c *action.Call, name string, newName, newPath *string) erro
 			return err
 		}
 	}
+	if err := bindOldReferences(c.Tx, old); err != nil {
+		return err
+	}
 	return k.put(c, &i)
 }
 
@@ -145,6 +149,9 @@ func (k kind) remove(c *action.Call, name string, inUse func(*model.Identity) er
 		return conflict("Cannot delete entity, must delete policies first.")
 	}
 	if err := inUse(i); err != nil {
+		return err
+	}
+	if err := bindOldReferences(c.Tx, i); err != nil {
 		return err
 	}
 	return store.Identities.Delete(c.Tx, i.ID)

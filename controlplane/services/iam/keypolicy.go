@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -16,11 +18,7 @@ func keyOf(r store.Reader, about wire.Resource) *model.KMSKey {
 	if !strings.HasPrefix(about.Action, "kms:") {
 		return nil
 	}
-	_, id, ok := strings.Cut(about.ARN, ":key/")
-	if !ok {
-		return nil
-	}
-	if k := store.KMSKeys.Get(r, id); k != nil && k.ARN() == about.ARN {
+	if k := envelope.ByARN(r, about.ARN); k != nil && k.ARN() == about.ARN {
 		return k
 	}
 	return nil
@@ -28,12 +26,42 @@ func keyOf(r store.Reader, about wire.Resource) *model.KMSKey {
 
 // underKey adds a key's own policy, which must allow in every case. Earlier releases took documents that are no policies:
 // with those the account's policies decide, as they did then.
-func underKey(p *policy.Policies, k *model.KMSKey) *policy.Policies {
-	own, err := stored.read(policy.Resource, "of the key "+k.ID, k.Policy)
+func underKey(r store.Reader, p *policy.Policies, k *model.KMSKey) *policy.Policies {
+	own, err := stored.read(policy.Resource, "of the key "+k.ID, ShowPolicy(r, policy.Resource, k.Policy))
 	if err != nil {
 		return p
 	}
 	return p.Under(own)
+}
+
+// withKeyConditions adds the condition keys that follow from a key and the caller, whichever service names the key.
+func withKeyConditions(c *action.Call, about wire.Resource, k *model.KMSKey) wire.Resource {
+	keys := envelope.ConditionKeys(c, k, strings.TrimPrefix(about.Action, "kms:"))
+	keys["kms:CallerAccount"], keys["aws:ResourceAccount"] = []string{c.Account}, []string{k.Account}
+	if service, _, ok := strings.Cut(c.Identity.Via, "."); ok {
+		keys["kms:ViaService"] = []string{service + "." + c.Region + ".amazonaws.com"}
+	}
+	maps.Copy(keys, about.Keys)
+	about.Keys = keys
+	return about
+}
+
+// MayPutKeyPolicy reports whether the caller could replace a key's policy, were the key stored as given. Unlike
+// Authorize, it applies the key policy to the account's root too, as AWS does.
+func MayPutKeyPolicy(c *action.Call, k *model.KMSKey) (bool, error) {
+	who, err := callerOf(c)
+	if err != nil {
+		return false, err
+	}
+	policies, err := who.policies(c)
+	if err != nil {
+		return false, err
+	}
+	about := withKeyConditions(c, wire.Resource{ARN: k.ARN(), Action: "kms:PutKeyPolicy"}, k)
+	ctx := who.context(c).With(contextOf(about.Keys))
+	ctx.Tags("aws:ResourceTag", k.Tags)
+	request := &policy.Request{Principal: who.Principal, Action: about.Action, Resource: about.ARN, Context: ctx}
+	return policy.Decide(request, underKey(c, policies, k)).Effect == policy.Allowed, nil
 }
 
 const encryptionContext = "kms:EncryptionContext:"
@@ -41,7 +69,10 @@ const encryptionContext = "kms:EncryptionContext:"
 // grantOf returns a grant that lets a caller do something with a key that no policy denies, or nil.
 func grantOf(r store.Reader, k *model.KMSKey, who policy.Principal, about wire.Resource) *model.KMSGrant {
 	operation := strings.TrimPrefix(about.Action, "kms:")
-	is := func(arn string) bool { return arn != "" && (arn == who.ARN() || arn == who.SessionARN()) }
+	is := func(principal string) bool {
+		shown := ShowPrincipal(r, principal)
+		return shown != "" && (shown == who.ARN() || shown == who.SessionARN())
+	}
 	for g := range store.KMSGrants.By(r, "key", k.ID) {
 		if operation == "RetireGrant" && is(g.Retiring) && slices.Contains(about.Keys["kms:GrantId"], g.ID) {
 			return g

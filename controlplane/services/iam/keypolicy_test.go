@@ -42,7 +42,7 @@ as_amy.encrypt(**text) # the first policy leaves it to IAM
 refused(as_bob.encrypt, **text)
 
 def policy(*statements):
-    kms.put_key_policy(KeyId=key, PolicyName="default", Policy=json.dumps({"Version": "2012-10-17", "Statement": list(statements)}))
+    kms.put_key_policy(KeyId=key, PolicyName="default", BypassPolicyLockoutSafetyCheck=True, Policy=json.dumps({"Version": "2012-10-17", "Statement": list(statements)}))
 policy({"Effect": "Allow", "Principal": {"AWS": bob}, "Action": "kms:Encrypt", "Resource": "*", "Condition": {"StringEquals": {"kms:EncryptionContext:app": "shop"}}})
 refused(as_amy.encrypt, **text)
 refused(amys.create_volume, AvailabilityZone="eu-central-1a", Size=1, Encrypted=True, KmsKeyId=key)

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -135,7 +136,7 @@ func createPolicy(c *action.Call, in *iam.CreatePolicyRequest) (*iam.CreatePolic
 	if err := limit("PoliciesPerAccount", store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", "")), maxPolicies); err != nil {
 		return nil, err
 	}
-	tags, err := withTags(nil, in.Tags)
+	tags, err := withTags(nil, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +178,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 	}
 	// One's own come first, so the key of a page has the account before the name.
 	key := func(p *iam.Policy) string {
-		return fmt.Sprint(strings.HasPrefix(*p.Arn, "arn:aws:iam::"+everyAccount+":"), folded(*p.PolicyName))
+		return fmt.Sprint(strings.HasPrefix(*p.Arn, arn.IAM(everyAccount, "")), folded(*p.PolicyName))
 	}
 	slices.SortFunc(all, func(a, b *iam.Policy) int { return strings.Compare(key(a), key(b)) })
 	rows, truncated, next, err := page(c, "ListPolicies", in.Marker, in.MaxItems, all, key)

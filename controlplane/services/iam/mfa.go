@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -32,10 +33,10 @@ func registerMFA(r *registry) {
 	wire.Handle(r, reads("ListMFADevices", "user"), listDevices)
 	wire.Handle(r, reads("GetMFADevice", "user"), getDevice)
 	wire.Handle(r, writes("TagMFADevice", "mfa"), func(c *action.Call, in *iam.TagMFADeviceRequest) (*iam.TagMFADeviceResult, error) {
-		return done[iam.TagMFADeviceResult](tagDevice(c, *in.SerialNumber, in.Tags, nil))
+		return done[iam.TagMFADeviceResult](tagDevice(c, *in.SerialNumber, in.RequestTags(), nil))
 	})
 	wire.Handle(r, writes("UntagMFADevice", "mfa"), func(c *action.Call, in *iam.UntagMFADeviceRequest) (*iam.UntagMFADeviceResult, error) {
-		return done[iam.UntagMFADeviceResult](tagDevice(c, *in.SerialNumber, nil, in.TagKeys))
+		return done[iam.UntagMFADeviceResult](tagDevice(c, *in.SerialNumber, nil, in.RemovedTagKeys()))
 	})
 	wire.Handle(r, reads("ListMFADeviceTags", "mfa"), func(c *action.Call, in *iam.ListMFADeviceTagsRequest) (*iam.ListMFADeviceTagsResponse, error) {
 		d, err := findDevice(c, *in.SerialNumber)
@@ -49,7 +50,7 @@ func registerMFA(r *registry) {
 
 // serial returns the serial number of an account's device.
 func serial(account, path, name string) string {
-	return "arn:aws:iam::" + account + ":mfa" + path + name
+	return arn.IAM(account, "mfa"+path+name)
 }
 
 func findDevice(c *action.Call, id string) (*model.MFADevice, error) {
@@ -100,7 +101,7 @@ func createDevice(c *action.Call, in *iam.CreateVirtualMFADeviceRequest) (*iam.C
 	if err != nil {
 		return nil, err
 	}
-	tags, err := withTags(nil, in.Tags)
+	tags, err := withTags(nil, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}
@@ -237,7 +238,7 @@ func getDevice(c *action.Call, in *iam.GetMFADeviceRequest) (*iam.GetMFADeviceRe
 	return &iam.GetMFADeviceResponse{UserName: &name, SerialNumber: &d.ID, EnableDate: &d.Enabled}, nil
 }
 
-func tagDevice(c *action.Call, id string, more []*iam.Tag, keys []string) error {
+func tagDevice(c *action.Call, id string, more []wire.Tag, keys []string) error {
 	old, err := findDevice(c, id)
 	if err != nil {
 		return err

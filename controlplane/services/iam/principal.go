@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // principalOf returns an identity as policies see it. A group is nobody, and seen as a user.
@@ -18,18 +19,18 @@ func principalOf(i *model.Identity) policy.Principal {
 }
 
 // principalNamed reads a principal's ARN.
-func principalNamed(arn string) (policy.Principal, error) {
-	wrong := apierr.New("InvalidInput", "Invalid principal: %q. It is the ARN of a user, a role, a session, or an account's root.", arn)
-	f := strings.SplitN(arn, ":", 6)
-	if len(f) != 6 || f[0] != "arn" || f[2] != "iam" && f[2] != "sts" || len(f[4]) != 12 {
+func principalNamed(text string) (policy.Principal, error) {
+	wrong := apierr.New("InvalidInput", "Invalid principal: %q. It is the ARN of a user, a role, a session, or an account's root.", text)
+	a, _ := arn.Parse(text)
+	if a.Service != "iam" && a.Service != "sts" || len(a.Account) != 12 {
 		return policy.Principal{}, wrong
 	}
-	if f[5] == root {
-		return policy.Principal{Kind: policy.Root, Account: f[4]}, nil
+	if a.Resource == root {
+		return policy.Principal{Kind: policy.Root, Account: a.Account}, nil
 	}
-	kind, rest, _ := strings.Cut(f[5], "/")
+	kind, rest, _ := strings.Cut(a.Resource, "/")
 	at := strings.LastIndexByte(rest, '/') + 1
-	p := policy.Principal{Account: f[4], Path: "/" + rest[:at], Name: rest[at:]}
+	p := policy.Principal{Account: a.Account, Path: "/" + rest[:at], Name: rest[at:]}
 	switch kind {
 	case model.IAMUser, model.IAMGroup:
 	case model.IAMRole:

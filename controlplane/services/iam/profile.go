@@ -40,7 +40,7 @@ func findProfile(c *action.Call, name string) (*model.InstanceProfile, error) {
 func profileOf(c *action.Call, p *model.InstanceProfile) *iam.InstanceProfile {
 	out := &iam.InstanceProfile{InstanceProfileName: &p.Name, InstanceProfileId: &p.ID, Arn: new(p.ARN()), Path: &p.Path, CreateDate: &p.Created, Tags: tagsOf(p.Tags), Roles: []*iam.Role{}}
 	if role := store.Identities.Get(c.Tx, p.Role); role != nil {
-		out.Roles = append(out.Roles, listedRole(role))
+		out.Roles = append(out.Roles, listedRole(c, role))
 	}
 	return out
 }
@@ -53,7 +53,7 @@ func createProfile(c *action.Call, in *iam.CreateInstanceProfileRequest) (*iam.C
 	if err != nil {
 		return nil, err
 	}
-	tags, err := withTags(nil, in.Tags)
+	tags, err := withTags(nil, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}

@@ -1,29 +1,51 @@
 package iam
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// general are the actions about no single resource: policies can say "*" alone of them.
+// general are the actions that are not about a single resource. Policies can only allow them on "*".
 var general = []string{
-	"CreateAccountAlias", "DeleteAccountAlias", "GetAccountAuthorizationDetails", "GetAccountSummary", "GetContextKeysForCustomPolicy", "ListAccountAliases",
-	"ListGroups", "ListInstanceProfiles", "ListPolicies", "ListRoles", "ListUsers", "SimulateCustomPolicy",
-	"GetAccountPasswordPolicy", "UpdateAccountPasswordPolicy", "DeleteAccountPasswordPolicy", "ListVirtualMFADevices", "ListOpenIDConnectProviders",
+	"CreateAccountAlias", "DeleteAccountAlias", "GetAccountAuthorizationDetails", "GetAccountSummary", "GetContextKeysForCustomPolicy",
+	"ListAccountAliases", "ListGroups", "ListInstanceProfiles", "ListPolicies", "ListRoles", "ListUsers", "SimulateCustomPolicy",
+	"GetAccountPasswordPolicy", "UpdateAccountPasswordPolicy", "DeleteAccountPasswordPolicy", "ListVirtualMFADevices",
+	"ListOpenIDConnectProviders",
 }
 
-// asked reads members of a request by their names.
-type asked struct{ reflect.Value }
+// withBoundary are the actions in which iam:PermissionsBoundary is the boundary that the user or role already has.
+var withBoundary = []string{
+	"AttachRolePolicy", "AttachUserPolicy", "DeleteRole", "DeleteRolePermissionsBoundary", "DeleteRolePolicy",
+	"DeleteUserPermissionsBoundary", "DeleteUserPolicy", "DetachRolePolicy", "DetachUserPolicy", "GetRole", "PutRolePolicy",
+	"PutUserPolicy", "UpdateAssumeRolePolicy", "UpdateRole", "UpdateRoleDescription",
+}
 
-func (r asked) text(name string) string {
+var unsetKeys = map[string]string{
+	"iam:FIDO-*":              "only virtual MFA devices are supported",
+	"iam:RegisterSecurityKey": "only virtual MFA devices are supported",
+	"iam:RoleTemplateARN":     "there are no role templates",
+}
+
+// nameMembers has, by resource type, the member of a request that has the resource's name.
+var nameMembers = map[string]string{
+	model.IAMUser: "UserName", model.IAMGroup: "GroupName", model.IAMRole: "RoleName", "policy": "PolicyName",
+	"instance-profile": "InstanceProfileName",
+}
+
+// request reads the members of a request by their names.
+type request struct{ reflect.Value }
+
+func (r request) text(name string) string {
 	if f := r.FieldByName(name); f.IsValid() {
 		if s, ok := f.Interface().(*string); ok {
 			return ptr.Val(s)
@@ -32,155 +54,111 @@ func (r asked) text(name string) string {
 	return ""
 }
 
-// resources returns what a request is about, as policies see it. of has the sort of resource of
-// each action.
-func resources(of map[string]string) func(*action.Call, string, wire.Input) []wire.Resource {
+// resources returns what a request is about, as policies see it. types has the resource type of each action.
+func resources(types map[string]string) func(*action.Call, string, wire.Input) []wire.Resource {
 	return func(c *action.Call, name string, in wire.Input) []wire.Resource {
 		if slices.Contains(general, name) {
 			return nil
 		}
-		r := asked{reflect.ValueOf(in).Elem()}
-		out := []wire.Resource{{ARN: about(c, r, name, of[name]), Keys: keysOfRequest(r)}}
-		if tags := tagsAt(c, out[0].ARN); tags != nil {
-			for k, v := range tags {
-				out[0].Keys["aws:ResourceTag/"+k], out[0].Keys["iam:ResourceTag/"+k] = []string{v}, []string{v}
-			}
+		r := request{reflect.ValueOf(in).Elem()}
+		target := wire.Resource{ARN: targetOf(c, r, name, types[name])}.With("iam:PolicyARN", r.text("PolicyArn")).
+			With("iam:PermissionsBoundary", r.text("PermissionsBoundary")).With("iam:AWSServiceName", r.text("AWSServiceName"))
+		if i := identityAt(c, target.ARN); i != nil && slices.Contains(withBoundary, name) {
+			target = target.With("iam:PermissionsBoundary", i.Boundary)
 		}
 		switch name {
-		case "UpdateUser", "UpdateGroup": // it must be allowed on what it becomes, too
-			if became := r.text("New" + strings.TrimPrefix(name, "Update") + "Name"); became != "" || r.text("NewPath") != "" {
-				out = append(out, wire.Resource{ARN: renamed(out[0].ARN, r.text("NewPath"), became), Keys: out[0].Keys})
+		case "UpdateUser", "UpdateGroup": // it must also be allowed on the new ARN, which will have the same tags
+			next := ResourceNamed(c, target.ARN)
+			if next.ARN = renamed(target.ARN, r.text("NewPath"), r.text("New"+nameMembers[types[name]])); next.ARN != target.ARN {
+				return []wire.Resource{target, next}
 			}
 		case "AddRoleToInstanceProfile":
-			out = append(out, wire.Resource{ARN: existing(c, model.IAMRole, r.text("RoleName")), Action: "iam:PassRole", Keys: map[string][]string{"iam:PassedToService": {"ec2.amazonaws.com"}}})
+			return []wire.Resource{target, kit.PassRole(existing(c, model.IAMRole, r.text("RoleName")), "ec2.amazonaws.com", "")}
 		}
-		return out
+		return []wire.Resource{target}
 	}
 }
 
-// about returns the ARN of the one resource that a request is about.
-func about(c *action.Call, r asked, name, sort string) string {
-	switch sort {
-	case "mfa":
-		if id := r.text("SerialNumber"); strings.HasPrefix(id, "arn:") {
-			return id
-		}
-		path, err := checkPath(ptr.NonZero(r.text("Path")))
-		if err != nil {
-			path = "/"
-		}
+// targetOf returns the ARN of the resource that a request acts on.
+func targetOf(c *action.Call, r request, name, resourceType string) string {
+	path, called := cmp.Or(r.text("Path"), "/"), r.text(nameMembers[resourceType])
+	switch {
+	case resourceType == "mfa" && arn.Is(r.text("SerialNumber")):
+		return r.text("SerialNumber")
+	case resourceType == "mfa":
 		return serial(c.Account, path, r.text("VirtualMFADeviceName"))
-	case "oidc-provider":
-		if arn := r.text("OpenIDConnectProviderArn"); strings.HasPrefix(arn, "arn:") {
-			return arn
+	case resourceType == "oidc-provider" && arn.Is(r.text("OpenIDConnectProviderArn")):
+		return r.text("OpenIDConnectProviderArn")
+	case resourceType == "oidc-provider":
+		return issuerARN(c.Account, issuerName(r.text("Url")))
+	case r.text("AWSServiceName") != "":
+		service := r.text("AWSServiceName")
+		return arn.IAM(c.Account, model.IAMRole+servicePath+service+"/"+serviceRoleName(service, r.text("CustomSuffix")))
+	case taskForm.MatchString(r.text("DeletionTaskId")):
+		task := r.text("DeletionTaskId")
+		return arn.IAM(c.Account, model.IAMRole+task[len("task"):strings.LastIndexByte(task, '/')])
+	case r.text("PolicySourceArn") != "":
+		return r.text("PolicySourceArn")
+	case resourceType == "policy" && r.text("PolicyArn") != "":
+		return r.text("PolicyArn")
+	case strings.HasPrefix(name, "Create") && r.FieldByName("Path").IsValid():
+		return arn.IAM(c.Account, resourceType+path+called)
+	case name == "GetAccessKeyLastUsed":
+		if k := store.AccessKeys.Get(c, r.text("AccessKeyId")); k != nil && k.Account == c.Account {
+			called = k.User
 		}
-		return issuerARN(c.Account, strings.TrimPrefix(r.text("Url"), "https://"))
 	}
-	if service := r.text("AWSServiceName"); service != "" {
-		return "arn:aws:iam::" + c.Account + ":role" + servicePath + service + "/" + serviceRoleName(service, r.text("CustomSuffix"))
-	}
-	for _, member := range []string{"PolicySourceArn", "PolicyArn"} {
-		if arn := r.text(member); arn != "" && (sort == "policy" || member == "PolicySourceArn") {
-			return arn
-		}
-	}
-	member := map[string]string{model.IAMUser: "UserName", model.IAMGroup: "GroupName", model.IAMRole: "RoleName", "policy": "PolicyName", "instance-profile": "InstanceProfileName"}[sort]
-	called := r.text(member)
-	if k := store.AccessKeys.Get(c.Tx, r.text("AccessKeyId")); name == "GetAccessKeyLastUsed" && k != nil && k.Account == c.Account {
-		called = k.User
-	}
-	if strings.HasPrefix(name, "Create") && r.FieldByName("Path").IsValid() {
-		path := r.text("Path")
-		if path == "" {
-			path = "/"
-		}
-		return "arn:aws:iam::" + c.Account + ":" + sort + path + called
-	}
-	if called == "" && sort == model.IAMUser { // the caller's own
+	if called == "" && resourceType == model.IAMUser { // the caller's own
 		if i, err := self(c); err == nil && i != nil {
 			return i.ARN()
 		}
 	}
-	return existing(c, sort, called)
+	return existing(c, resourceType, called)
 }
 
-// existing returns the ARN of what has a name, with its path.
-func existing(c *action.Call, sort, name string) string {
-	key := store.IAMName(c.Account, sort, name)
-	if sort == "instance-profile" {
-		if p := store.InstanceProfiles.First(c.Tx, "name", key); p != nil {
+// existing returns the ARN of a resource by its name, with its path and spelling if it exists.
+func existing(c *action.Call, resourceType, name string) string {
+	key := store.IAMName(c.Account, resourceType, name)
+	if resourceType == "instance-profile" {
+		if p := store.InstanceProfiles.First(c, "name", key); p != nil {
 			return p.ARN()
 		}
-	} else if i := store.Identities.First(c.Tx, "name", key); i != nil {
+	} else if i := store.Identities.First(c, "name", key); i != nil {
 		return i.ARN()
 	}
-	return "arn:aws:iam::" + c.Account + ":" + sort + "/" + name
+	return arn.IAM(c.Account, resourceType+"/"+name)
 }
 
-func renamed(arn, path, name string) string {
-	head, rest, _ := strings.Cut(arn, "/")
-	at := strings.LastIndexByte("/"+rest, '/') + 1
-	if path == "" {
-		path = ("/" + rest)[:at]
-	}
-	if name == "" {
-		name = ("/" + rest)[at:]
-	}
-	return head + path + name
+// renamed returns an ARN with another path or name. An empty one stays as it is.
+func renamed(old, path, name string) string {
+	first, last := strings.IndexByte(old, '/'), strings.LastIndexByte(old, '/')
+	return old[:first] + cmp.Or(path, old[first:last+1]) + cmp.Or(name, old[last+1:])
 }
 
-// keysOfRequest returns the condition keys that follow from a request's members.
-func keysOfRequest(r asked) map[string][]string {
-	keys := map[string][]string{}
-	for member, key := range map[string]string{"PolicyArn": "iam:PolicyARN", "PermissionsBoundary": "iam:PermissionsBoundary", "AWSServiceName": "iam:AWSServiceName"} {
-		if s := r.text(member); s != "" {
-			keys[key] = []string{s}
-		}
-	}
-	if f := r.FieldByName("Tags"); f.IsValid() {
-		tags, _ := f.Interface().([]*iam.Tag)
-		for _, t := range tags {
-			if t != nil {
-				keys["aws:TagKeys"] = append(keys["aws:TagKeys"], ptr.Val(t.Key))
-				keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
-			}
-		}
-	}
-	if f := r.FieldByName("TagKeys"); f.IsValid() {
-		if names, ok := f.Interface().([]string); ok {
-			keys["aws:TagKeys"] = names
-		}
-	}
-	return keys
-}
-
-// tagsAt returns the tags of a resource of the account.
-func tagsAt(c *action.Call, arn string) model.Tags {
-	f := strings.SplitN(arn, ":", 6)
-	if len(f) != 6 || f[4] != c.Account {
+// resourceTags is the service's Tags.
+func resourceTags(c *action.Call, a arn.ARN) model.Tags {
+	if a.Account != c.Account {
 		return nil
 	}
-	sort, _, _ := strings.Cut(f[5], "/")
-	key := store.IAMName(c.Account, sort, f[5][strings.LastIndexByte(f[5], '/')+1:])
-	switch sort {
+	switch resourceType, _ := a.Split(); resourceType {
 	case "mfa":
-		if d := store.MFADevices.Get(c.Tx, arn); d != nil {
+		if d := store.MFADevices.Get(c, a.String()); d != nil {
 			return d.Tags
 		}
 	case "oidc-provider":
-		if p := store.OIDCProviders.Get(c.Tx, arn); p != nil {
+		if p := store.OIDCProviders.Get(c, a.String()); p != nil {
 			return p.Tags
 		}
 	case "policy":
-		if p := store.ManagedPolicies.First(c.Tx, "name", key); p != nil {
+		if p := policyNamed(c, c.Account, a.String()); p != nil {
 			return p.Tags
 		}
 	case "instance-profile":
-		if p := store.InstanceProfiles.First(c.Tx, "name", key); p != nil {
+		if p, err := findProfile(c, a.Name()); err == nil && p.ARN() == a.String() {
 			return p.Tags
 		}
 	default:
-		if i := store.Identities.First(c.Tx, "name", key); i != nil {
+		if i := identityAt(c, a.String()); i != nil {
 			return i.Tags
 		}
 	}

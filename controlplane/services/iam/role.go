@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -20,7 +21,7 @@ func registerRoles(r *registry) {
 		if err != nil {
 			return nil, err
 		}
-		return &iam.GetRoleResponse{Role: roleOf(i)}, nil
+		return &iam.GetRoleResponse{Role: roleOf(c, i)}, nil
 	})
 	wire.Handle(r, reads("ListRoles", "role"), listRoles)
 	wire.Handle(r, writes("UpdateRole", "role"), updateRole)
@@ -39,37 +40,47 @@ func registerRoles(r *registry) {
 	})
 }
 
-func roleOf(i *model.Identity) *iam.Role {
+func roleOf(c *action.Call, i *model.Identity) *iam.Role {
 	return &iam.Role{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
-		AssumeRolePolicyDocument: encoded(i.Role.Trust), Description: ptr.NonZero(i.Role.Description), MaxSessionDuration: new(int64(i.Role.MaxSession)), RoleLastUsed: roleUsed(i)}
+		AssumeRolePolicyDocument: encoded(ShowPolicy(c, policy.Trust, i.Role.Trust)),
+		Description:              ptr.NonZero(i.Role.Description), MaxSessionDuration: new(int64(i.Role.MaxSession)), RoleLastUsed: roleUsed(i)}
 }
 
 // listedRole is a role as lists have it: without tags.
-func listedRole(i *model.Identity) *iam.Role {
-	r := roleOf(i)
+func listedRole(c *action.Call, i *model.Identity) *iam.Role {
+	r := roleOf(c, i)
 	r.Tags, r.RoleLastUsed = nil, nil
 	return r
 }
 
-func checkTrust(document string) error {
-	return checkDocument(policy.Trust, document, "Assume role policy size", maxTrustSize)
+// bindTrust checks a trust policy and returns its stored form.
+func bindTrust(c *action.Call, document string) (string, error) {
+	if err := checkDocument(policy.Trust, document, "Assume role policy size", maxTrustSize); err != nil {
+		return "", err
+	}
+	bound, err := BindPolicy(c, policy.Trust, document)
+	if err != nil { // Terraform retries when it sees these words
+		return "", apierr.New("MalformedPolicyDocument", "Invalid principal in policy: %v", err)
+	}
+	return bound, nil
 }
 
 func createRole(c *action.Call, in *iam.CreateRoleRequest) (*iam.CreateRoleResponse, error) {
-	i, err := roles.create(c, in.RoleName, in.Path, in.PermissionsBoundary, in.Tags, func(i *model.Identity) error {
-		i.Role = model.RoleDescription{Trust: *in.AssumeRolePolicyDocument, Description: ptr.Val(in.Description), MaxSession: defaultSession}
+	i, err := roles.create(c, in.RoleName, in.Path, in.PermissionsBoundary, in.RequestTags(), func(i *model.Identity) (err error) {
+		i.Role = model.RoleDescription{Description: ptr.Val(in.Description), MaxSession: defaultSession}
 		if in.MaxSessionDuration != nil {
 			i.Role.MaxSession = int(*in.MaxSessionDuration)
 		}
 		if linked(i) {
 			return invalid("The path %s is for roles of services: CreateServiceLinkedRole makes them.", servicePath)
 		}
-		return checkTrust(*in.AssumeRolePolicyDocument)
+		i.Role.Trust, err = bindTrust(c, *in.AssumeRolePolicyDocument)
+		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return &iam.CreateRoleResponse{Role: roleOf(i)}, nil
+	return &iam.CreateRoleResponse{Role: roleOf(c, i)}, nil
 }
 
 func listRoles(c *action.Call, in *iam.ListRolesRequest) (*iam.ListRolesResponse, error) {
@@ -77,7 +88,8 @@ func listRoles(c *action.Call, in *iam.ListRolesRequest) (*iam.ListRolesResponse
 	if err != nil {
 		return nil, err
 	}
-	return &iam.ListRolesResponse{Roles: mapped(rows, listedRole), IsTruncated: truncated, Marker: next}, nil
+	listed := mapped(rows, func(i *model.Identity) *iam.Role { return listedRole(c, i) })
+	return &iam.ListRolesResponse{Roles: listed, IsTruncated: truncated, Marker: next}, nil
 }
 
 // describeRole changes what a role has besides other identities.
@@ -109,12 +121,13 @@ func updateRoleDescription(c *action.Call, in *iam.UpdateRoleDescriptionRequest)
 	if err != nil {
 		return nil, err
 	}
-	return &iam.UpdateRoleDescriptionResponse{Role: roleOf(i)}, nil
+	return &iam.UpdateRoleDescriptionResponse{Role: roleOf(c, i)}, nil
 }
 
 func updateAssumeRolePolicy(c *action.Call, in *iam.UpdateAssumeRolePolicyRequest) (*iam.UpdateAssumeRolePolicyResult, error) {
-	if err := checkTrust(*in.PolicyDocument); err != nil {
+	trust, err := bindTrust(c, *in.PolicyDocument)
+	if err != nil {
 		return nil, err
 	}
-	return done[iam.UpdateAssumeRolePolicyResult](describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Trust = *in.PolicyDocument }))
+	return done[iam.UpdateAssumeRolePolicyResult](describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Trust = trust }))
 }

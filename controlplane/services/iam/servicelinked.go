@@ -92,7 +92,7 @@ func createServiceLinkedRole(c *action.Call, in *iam.CreateServiceLinkedRoleRequ
 	if err != nil {
 		return nil, err
 	}
-	return &iam.CreateServiceLinkedRoleResponse{Role: roleOf(i)}, nil
+	return &iam.CreateServiceLinkedRoleResponse{Role: roleOf(c, i)}, nil
 }
 
 func deleteServiceLinkedRole(c *action.Call, in *iam.DeleteServiceLinkedRoleRequest) (*iam.DeleteServiceLinkedRoleResponse, error) {

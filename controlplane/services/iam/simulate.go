@@ -1,8 +1,10 @@
 package iam
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -70,7 +72,7 @@ func keysIn(all []policy.Attached) []string {
 type simulation struct {
 	policies  policy.Policies
 	principal policy.Principal
-	owner     string
+	owner     string // the request's ResourceOwner, or empty
 	context   policy.Context
 	keys      []string // that the policies look at
 }
@@ -89,18 +91,13 @@ func simulateCustom(c *action.Call, in *iam.SimulateCustomPolicyRequest) (*iam.S
 }
 
 // source returns an identity of the account with its policies.
-func source(c *action.Call, arn string) (*model.Identity, *policy.Policies, error) {
-	p, err := principalNamed(arn)
-	if err != nil {
+func source(c *action.Call, name string) (*model.Identity, *policy.Policies, error) {
+	if _, err := principalNamed(name); err != nil {
 		return nil, nil, err
 	}
-	kind := map[policy.PrincipalKind]string{policy.User: model.IAMUser, policy.Session: model.IAMRole}[p.Kind]
-	if strings.Contains(arn, ":group/") {
-		kind = model.IAMGroup
-	}
-	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, kind, p.Name))
-	if i == nil || i.ARN() != arn {
-		return nil, nil, noSuchEntity("The entity %s cannot be found.", arn)
+	i := identityAt(c, name)
+	if i == nil || i.Account != c.Account {
+		return nil, nil, noSuchEntity("The entity %s cannot be found.", name)
 	}
 	own, err := stored.of(c.Tx, i)
 	return i, own, err
@@ -174,13 +171,10 @@ func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 		}
 		s.policies.Resource = &p
 	}
-	if s.owner = ptr.Val(in.ResourceOwner); strings.HasPrefix(s.owner, "arn:") {
+	if s.owner = ptr.Val(in.ResourceOwner); arn.Is(s.owner) {
 		if p, err := principalNamed(s.owner); err == nil {
 			s.owner = p.Account
 		}
-	}
-	if s.owner == "" && in.ResourcePolicy == nil {
-		s.owner = s.principal.Account // policies of the caller alone say nothing of other accounts
 	}
 	given := policy.Context{}
 	for _, e := range in.ContextEntries {
@@ -201,10 +195,22 @@ func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 	return nil
 }
 
+var accountForm = regexp.MustCompile(`^\d{12}$`)
+
+// ownerOf returns a resource's account. If that is not the caller's, the resource policy must allow too. A simulation
+// without a caller only tests its policies, so the account in an ARN does not matter there.
+func (s *simulation) ownerOf(resource string) string {
+	hasCaller := s.principal.Name != "" || s.principal.Kind == policy.Root
+	if a, _ := arn.Parse(resource); hasCaller && accountForm.MatchString(a.Account) && a.Account != s.principal.Account {
+		return a.Account
+	}
+	return cmp.Or(s.owner, s.principal.Account)
+}
+
 func (s *simulation) decide(name, resource string) *iam.EvaluationResult {
 	p := s.policies
 	p.Required = p.Required || p.Resource != nil && strings.HasPrefix(folded(name), "kms:")
-	d := policy.Decide(&policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.owner, Context: s.context}, &p)
+	d := policy.Decide(&policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.ownerOf(resource), Context: s.context}, &p)
 	out := &iam.EvaluationResult{EvalActionName: &name, EvalResourceName: &resource, EvalDecision: new(d.Effect.String()), MissingContextValues: []string{}, MatchedStatements: []*iam.Statement{}}
 	for _, key := range s.keys {
 		if _, ok := s.context[folded(key)]; !ok {
@@ -230,9 +236,9 @@ func sourceType(m policy.Match) string {
 	switch {
 	case m.Sort == policy.OfResource:
 		return iam.PolicySourceTypeResource
-	case strings.HasPrefix(m.Policy, "arn:aws:iam::"+everyAccount+":"):
+	case strings.HasPrefix(m.Policy, arn.IAM(everyAccount, "")):
 		return iam.PolicySourceTypeAwsManaged
-	case strings.HasPrefix(m.Policy, "arn:"):
+	case arn.Is(m.Policy):
 		return iam.PolicySourceTypeUserManaged
 	}
 	for _, kind := range []string{iam.PolicySourceTypeUser, iam.PolicySourceTypeGroup, iam.PolicySourceTypeRole} {

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 func registerUsers(r *registry) {
@@ -28,7 +29,7 @@ func listedUser(i *model.Identity) *iam.User {
 }
 
 func createUser(c *action.Call, in *iam.CreateUserRequest) (*iam.CreateUserResponse, error) {
-	i, err := users.create(c, in.UserName, in.Path, in.PermissionsBoundary, in.Tags, nil)
+	i, err := users.create(c, in.UserName, in.Path, in.PermissionsBoundary, in.RequestTags(), nil)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +65,7 @@ func enteredUser(c *action.Call, i *model.Identity) *iam.User {
 
 // rootUser is the account's root, shown as a user.
 func rootUser(c *action.Call) *iam.User {
-	u := &iam.User{UserId: &c.Account, Arn: new("arn:aws:iam::" + c.Account + ":root"), Path: new("/")}
+	u := &iam.User{UserId: &c.Account, Arn: new(arn.Root(c.Account)), Path: new("/")}
 	if a := store.Accounts.Get(c.Tx, c.Account); a != nil {
 		u.CreateDate = &a.Created
 	}

@@ -32,17 +32,17 @@ func checkAlias(name string) error {
 func alias(c *action.Call, name string) (*model.KMSAlias, error) {
 	a := store.KMSAliases.Get(c, envelope.AliasID(c.Account, c.Region, name))
 	if a == nil {
-		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, apierr.Clip(name))
+		return nil, apierr.New("NotFoundException", "Alias %s is not found.", c.ARN("kms", apierr.Clip(name)))
 	}
 	return a, nil
 }
 
 // target returns the key that an alias is to name.
-func target(c *action.Call, said *string) (*model.KMSKey, error) {
-	if strings.Contains(ptr.Val(said), "alias/") {
+func target(c *action.Call, keyID *string) (*model.KMSKey, error) {
+	if strings.Contains(ptr.Val(keyID), "alias/") {
 		return nil, invalid("Aliases must refer to keys, not aliases")
 	}
-	k, err := lasting(c, said)
+	k, err := lasting(c, keyID)
 	if err != nil {
 		return nil, err
 	}

@@ -44,14 +44,14 @@ func (a *API) encrypt(c *action.Call, in *kms.EncryptRequest) (*kms.EncryptRespo
 	return &kms.EncryptResponse{CiphertextBlob: blob, KeyId: new(k.ARN()), EncryptionAlgorithm: new(symmetric)}, nil
 }
 
-// opened decrypts something. said is the key that the caller expects it to be encrypted under, if any.
-func (a *API) opened(c *action.Call, blob []byte, said *string, context map[string]string) (*model.KMSKey, []byte, error) {
+// opened decrypts something. keyID is the key that the caller expects it to be encrypted under, if any.
+func (a *API) opened(c *action.Call, blob []byte, keyID *string, context map[string]string) (*model.KMSKey, []byte, error) {
 	k := envelope.Of(c, blob)
 	if k == nil || !k.OwnedBy(c.Account, c.Region) {
 		return nil, nil, envelope.ErrCiphertext
 	}
-	if said != nil {
-		want, err := key(c, said)
+	if keyID != nil {
+		want, err := key(c, keyID)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -102,7 +102,7 @@ func (a *API) reEncrypt(c *action.Call, in *kms.ReEncryptRequest) (*kms.ReEncryp
 }
 
 // dataKey makes a key of the size that a request wants, and encrypts it.
-func (a *API) dataKey(c *action.Call, said, spec *string, size *int64, context map[string]string) (k *model.KMSKey, plain, blob []byte, err error) {
+func (a *API) dataKey(c *action.Call, keyID, spec *string, size *int64, context map[string]string) (k *model.KMSKey, plain, blob []byte, err error) {
 	n := ptr.Val(size)
 	switch {
 	case (spec == nil) == (size == nil):
@@ -112,7 +112,7 @@ func (a *API) dataKey(c *action.Call, said, spec *string, size *int64, context m
 	case ptr.Val(spec) == kms.DataKeySpecAES128:
 		n = 16
 	}
-	if k, err = key(c, said); err != nil {
+	if k, err = key(c, keyID); err != nil {
 		return nil, nil, nil, err
 	}
 	plain = make([]byte, n)

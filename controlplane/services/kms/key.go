@@ -30,16 +30,15 @@ func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKe
 	if n := store.KMSKeys.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxKeys {
 		return nil, apierr.New("LimitExceededException", "You have %d keys in this region, which is the most that an account may have.", n)
 	}
-	row := model.KMSKey{Owned: c.Owner(), Description: ptr.Val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
+	row := model.KMSKey{ID: envelope.NewKeyID(), Owned: c.Owner(), Description: ptr.Val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
+	var err error
+	if row.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
+		return nil, err
+	}
 	if in.Policy != nil {
-		if err := checkPolicy(*in.Policy); err != nil {
+		if err := setPolicy(c, &row, *in.Policy, in.BypassPolicyLockoutSafetyCheck); err != nil {
 			return nil, err
 		}
-		row.Policy = *in.Policy
-	}
-	var err error
-	if row.Tags, err = withTags(nil, in.Tags); err != nil {
-		return nil, err
 	}
 	k, err := envelope.NewKey(c.Tx, a.keys, row)
 	if err != nil {
@@ -141,8 +140,8 @@ func (a *API) disableKey(c *action.Call, in *kms.DisableKeyRequest) (*kms.Disabl
 	return nil, disable(c, in.KeyId, true)
 }
 
-func disable(c *action.Call, said *string, disabled bool) error {
-	k, err := lasting(c, said)
+func disable(c *action.Call, keyID *string, disabled bool) error {
+	k, err := lasting(c, keyID)
 	if err != nil {
 		return err
 	}
@@ -185,8 +184,8 @@ func (a *API) cancelKeyDeletion(c *action.Call, in *kms.CancelKeyDeletionRequest
 }
 
 // changeable returns a key whose rotation can be changed.
-func changeable(c *action.Call, said *string) (*model.KMSKey, error) {
-	k, err := lasting(c, said)
+func changeable(c *action.Call, keyID *string) (*model.KMSKey, error) {
+	k, err := lasting(c, keyID)
 	if err == nil {
 		err = envelope.Usable(k)
 	}

@@ -4,7 +4,6 @@ package kms
 
 import (
 	"iter"
-	"reflect"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -13,7 +12,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/seal"
@@ -24,7 +22,7 @@ type API struct{ keys *seal.Keyring }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: kms.Service, Register: (&API{env.Keys}).register}
+	return kit.Service{API: kms.Service, Register: (&API{env.Keys}).register, Tags: resourceTags, UnsetKeys: unsetKeys}
 }
 
 func (a *API) register(r *kit.Registry) {
@@ -80,124 +78,21 @@ func (a *API) register(r *kit.Registry) {
 	r.ResourcesOf(kms.Service.Name, resources)
 }
 
-// resources says for policies which keys and aliases a request names.
-func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource) {
-	v := reflect.ValueOf(in).Elem()
-	text := func(field string) string {
-		if f := v.FieldByName(field); f.IsValid() {
-			s, _ := f.Interface().(*string)
-			return ptr.Val(s)
-		}
-		return ""
-	}
-	add := func(said, action string) {
-		if said == "" {
-			return
-		}
-		res := wire.Resource{ARN: said, Action: action, Keys: map[string][]string{}}
-		if k := envelope.Find(c, c.Account, c.Region, said); k != nil {
-			res = of(c, k, action)
-			describe(in, res.Keys)
-		} else if !strings.HasPrefix(said, "arn:") {
-			res.ARN = c.ARN("kms", "key/"+strings.TrimPrefix(said, "key/"))
-		}
-		out = append(out, res)
-	}
-	if alias := text("AliasName"); alias != "" {
-		out = append(out, wire.Resource{ARN: c.ARN("kms", alias), Keys: map[string][]string{}})
-		add(text("TargetKeyId"), "")
-		if name != "CreateAlias" { // it must be allowed on the key that loses the name, too
-			add(alias, "")
-		}
-		return out
-	}
-	if in, ok := in.(*kms.ReEncryptRequest); ok {
-		if k := envelope.Of(c, in.CiphertextBlob); k != nil && k.OwnedBy(c.Account, c.Region) {
-			out = append(out, of(c, k, "kms:ReEncryptFrom"))
-			withContext(out[0].Keys, in.SourceEncryptionContext)
-		}
-		if add(text("DestinationKeyId"), "kms:ReEncryptTo"); len(out) > 0 {
-			withContext(out[len(out)-1].Keys, in.DestinationEncryptionContext)
-		}
-		return out
-	}
-	if in, ok := in.(*kms.DecryptRequest); ok {
-		if k := envelope.Of(c, in.CiphertextBlob); k != nil && k.OwnedBy(c.Account, c.Region) {
-			res := of(c, k, "")
-			describe(in, res.Keys)
-			return []wire.Resource{res}
-		}
-	}
-	if in, ok := in.(*kms.RetireGrantRequest); ok && in.GrantToken != nil {
-		if g := store.KMSGrants.Get(c, *in.GrantToken); g != nil && g.OwnedBy(c.Account, c.Region) {
-			add(g.Key, "")
-			return out
-		}
-	}
-	add(text("KeyId"), "")
-	return out
-}
-
-// describe adds what policies and grants can look at besides the key.
-func describe(in wire.Input, keys map[string][]string) {
-	set := func(name string, v *string) {
-		if v != nil {
-			keys["kms:"+name] = []string{*v}
-		}
-	}
-	switch in := in.(type) {
-	case *kms.EncryptRequest:
-		withContext(keys, in.EncryptionContext)
-	case *kms.DecryptRequest:
-		withContext(keys, in.EncryptionContext)
-	case *kms.GenerateDataKeyRequest:
-		withContext(keys, in.EncryptionContext)
-	case *kms.GenerateDataKeyWithoutPlaintextRequest:
-		withContext(keys, in.EncryptionContext)
-	case *kms.CreateGrantRequest:
-		keys["kms:GrantOperations"] = in.Operations
-		set("GranteePrincipal", in.GranteePrincipal)
-		set("RetiringPrincipal", in.RetiringPrincipal)
-	case *kms.RetireGrantRequest: // its id is the token, too
-		set("GrantId", in.GrantId)
-		set("GrantId", in.GrantToken)
-	}
-}
-
-func withContext(keys map[string][]string, context map[string]string) {
-	for name, v := range context {
-		keys["kms:EncryptionContext:"+name] = []string{v}
-		keys["kms:EncryptionContextKeys"] = append(keys["kms:EncryptionContextKeys"], name)
-	}
-}
-
-// of is a key as policies see it.
-func of(c *action.Call, k *model.KMSKey, action string) wire.Resource {
-	out := wire.Resource{ARN: k.ARN(), Action: action, Keys: map[string][]string{"kms:CallerAccount": {c.Account}, "kms:KeySpec": {kms.KeySpecSYMMETRICDEFAULT}}}
-	for t, v := range k.Tags {
-		out.Keys["aws:ResourceTag/"+t] = []string{v}
-	}
-	for a := range store.KMSAliases.By(c, "key", k.ID) {
-		out.Keys["kms:ResourceAliases"] = append(out.Keys["kms:ResourceAliases"], a.Name)
-	}
-	return out
-}
-
 // key returns the key that a request names by an id, an ARN or an alias.
-func key(c *action.Call, said *string) (*model.KMSKey, error) {
-	k := envelope.Find(c, c.Account, c.Region, ptr.Val(said))
+func key(c *action.Call, keyID *string) (*model.KMSKey, error) {
+	k := envelope.Find(c, c.Account, c.Region, ptr.Val(keyID))
 	if k != nil {
 		return k, nil
 	}
-	if name := ptr.Val(said); strings.HasPrefix(name, "alias/") {
-		return nil, apierr.New("NotFoundException", "Alias arn:aws:kms:%s:%s:%s is not found.", c.Region, c.Account, apierr.Clip(name))
+	if name := ptr.Val(keyID); strings.HasPrefix(name, "alias/") {
+		return nil, apierr.New("NotFoundException", "Alias %s is not found.", c.ARN("kms", apierr.Clip(name)))
 	}
-	return nil, apierr.New("NotFoundException", "Key '%s' does not exist", apierr.Clip(ptr.Val(said)))
+	return nil, apierr.New("NotFoundException", "Key '%s' does not exist", apierr.Clip(ptr.Val(keyID)))
 }
 
 // own is key for a change that keys which the cloud manages do not take.
-func own(c *action.Call, said *string) (*model.KMSKey, error) {
-	k, err := key(c, said)
+func own(c *action.Call, keyID *string) (*model.KMSKey, error) {
+	k, err := key(c, keyID)
 	if err == nil && k.Managed {
 		err = apierr.New("AccessDeniedException", "%s is managed by this cloud and cannot be changed. Create a key of your own for what is to be yours to change.", k.ARN())
 	}
@@ -205,8 +100,8 @@ func own(c *action.Call, said *string) (*model.KMSKey, error) {
 }
 
 // lasting is own for a change that a key which is about to be deleted does not take.
-func lasting(c *action.Call, said *string) (*model.KMSKey, error) {
-	k, err := own(c, said)
+func lasting(c *action.Call, keyID *string) (*model.KMSKey, error) {
+	k, err := own(c, keyID)
 	if err == nil && !k.Deletion.IsZero() {
 		err = envelope.Usable(k)
 	}
@@ -217,18 +112,9 @@ func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
 
-// page takes a page out of rows that come in the order of their keys.
-func page[R any](c *action.Call, name string, limit *int64, marker *string, most int64, all iter.Seq[R], key func(R) string) (rows []R, next *string, truncated *bool, err error) {
-	if limit == nil {
-		limit = &most
-	}
-	p, err := wire.PageLimits{Min: 1, Max: 1000}.Page(store.Key(name, c.Account, c.Region), 0, limit, marker)
-	if apierr.Is(err, "InvalidNextToken") {
-		err = apierr.New("InvalidMarkerException", "The marker is not valid. Use the NextMarker of the answer before, unchanged.")
-	}
-	if err != nil {
-		return nil, nil, nil, err
-	}
-	rows, next = wire.Take(p, all, key, func(R) bool { return true })
-	return rows, next, new(next != nil), nil
+// page returns a page of rows that come in the order of their keys. usual is the size if the request gives none.
+func page[R any](c *action.Call, name string, limit *int64, marker *string, usual int64, all iter.Seq[R], key func(R) string) ([]R, *string, *bool, error) {
+	pager := kit.Pager{Max: 1000, Default: usual, Invalid: "ValidationException", BadToken: "InvalidMarkerException"}
+	rows, next, err := kit.Page(c, pager, limit, marker, kit.Listing[R]{Name: name, Rows: all, Key: key})
+	return rows, next, new(next != nil), err
 }

@@ -118,6 +118,8 @@ func TestKeys(t *testing.T) {
 	c.run(key, []step{
 		{"CreateKey", `{"KeySpec":"RSA_2048"}`, `"UnsupportedOperationException"`},
 		{"CreateKey", `{"Origin":"EXTERNAL"}`, `"UnsupportedOperationException"`},
+		{"CreateKey", `{"Tags":[{"TagKey":"AWS:x","TagValue":""}]}`, `"TagException"`},
+		{"ListKeys", `{"Marker":"x"}`, `"InvalidMarkerException"`},
 		{"CreateKey", `{"Policy":"{"}`, `"MalformedPolicyDocumentException"`},
 		{"CreateKey", `{"Tags":[{"TagKey":"aws:a","TagValue":"a"}]}`, `"TagException"`},
 		{"DescribeKey", `{"KeyId":"$K"}`, `"KeyState":"Enabled"`},

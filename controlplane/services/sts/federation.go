@@ -4,16 +4,14 @@ import (
 	"context"
 	"errors"
 	"regexp"
-	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -28,13 +26,11 @@ func getFederationToken(c *action.Call, in *sts.GetFederationTokenRequest) (*sts
 	if !federatedName.MatchString(ptr.Val(in.Name)) {
 		return nil, invalid("The Name has 2 to 32 letters, digits, and characters of +=,.@_-.")
 	}
-	s := action.Session{Federated: *in.Name, Issued: c.Now(), By: c.Identity.AccessKey, Tags: map[string]string{}}
-	for _, t := range in.Tags {
-		if t == nil || ptr.Val(t.Key) == "" {
-			return nil, invalid("A session tag needs a key.")
-		}
-		s.Tags[*t.Key] = ptr.Val(t.Value)
+	tags, err := sessionTags(in.RequestTags())
+	if err != nil {
+		return nil, err
 	}
+	s := action.Session{Federated: *in.Name, Issued: c.Now(), By: c.Identity.AccessKey, Tags: tags}
 	if err := limit(c, &s, c.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
@@ -53,13 +49,6 @@ func getFederationToken(c *action.Call, in *sts.GetFederationTokenRequest) (*sts
 	return &sts.GetFederationTokenResponse{Credentials: credentials(out, s), FederatedUser: &sts.FederatedUser{FederatedUserId: new(c.Account + ":" + s.Federated), Arn: new(who.ARN())}}, nil
 }
 
-// vouched is a token that its issuer signed, for a client that the role's account knows.
-type vouched struct {
-	*issuer.Claims
-	by       *model.OIDCProvider
-	audience string
-}
-
 func invalidToken(format string, args ...any) error {
 	return apierr.New("InvalidIdentityToken", format, args...)
 }
@@ -73,15 +62,14 @@ func vouch(ctx context.Context, issuers *issuer.Verifier, in *sts.AssumeRoleWith
 	if err != nil {
 		return nil, invalidToken("The ID Token provided is not a valid JWT. (You may see this error if you sent an Access Token)")
 	}
-	arn := strings.SplitN(ptr.Val(in.RoleArn), ":", 6)
-	if len(arn) != 6 {
+	if _, ok := arn.Parse(ptr.Val(in.RoleArn)); !ok {
 		return nil, invalid("%s is invalid", ptr.Val(in.RoleArn))
 	}
-	by := iam.IssuerOf(action.Of(ctx).Tx, arn[4], name)
-	if by == nil {
+	t := readToken(action.Of(ctx), in)
+	if t.provider == nil || t.text("iss") != name {
 		return nil, invalidToken("No OpenIDConnect provider found in your account for %s", name)
 	}
-	claims, err := issuers.Verify(ctx, *in.WebIdentityToken, by.Thumbprints)
+	_, err = issuers.Verify(ctx, *in.WebIdentityToken, t.provider.Thumbprints)
 	switch {
 	case errors.Is(err, issuer.ErrExpired):
 		return nil, apierr.New("ExpiredTokenException", "Token expired: %v", err)
@@ -91,41 +79,38 @@ func vouch(ctx context.Context, issuers *issuer.Verifier, in *sts.AssumeRoleWith
 		return nil, invalidToken("%v", err)
 	case err != nil:
 		return nil, err
+	case t.audience == "":
+		return nil, invalidToken("Incorrect token audience")
 	}
-	for _, audience := range append([]string{claims.Party}, claims.Audience...) {
-		if audience != "" && slices.Contains(by.Clients, audience) {
-			return &vouched{claims, by, audience}, nil
-		}
-	}
-	return nil, invalidToken("Incorrect token audience")
+	return t, nil
 }
 
-// assumeRoleWithWebIdentity gives out credentials of a role to somebody for whom an issuer vouches.
+// assumeRoleWithWebIdentity returns credentials of a role to the holder of a token that vouch has verified.
 func assumeRoleWithWebIdentity(c *action.Call, in *sts.AssumeRoleWithWebIdentityRequest) (*sts.AssumeRoleWithWebIdentityResponse, error) {
-	if !sessionName.MatchString(ptr.Val(in.RoleSessionName)) {
-		return nil, invalid("The RoleSessionName has 2 to 64 letters, digits, and characters of +=,.@_-.")
-	}
-	t := c.Prepared.(*vouched)
-	keys := map[string][]string{"sts:RoleSessionName": {*in.RoleSessionName}, t.by.URL + ":sub": {t.Subject}, t.by.URL + ":aud": {t.audience}}
-	if len(t.Methods) > 0 {
-		keys[t.by.URL+":amr"] = t.Methods
-	}
-	role, err := iam.AssumeByToken(c, *in.RoleArn, t.by.ID, keys)
+	t := c.Prepared.(idToken)
+	a := t.assumption(in)
+	s, err := a.session(c)
 	if err != nil {
 		return nil, err
 	}
-	s := action.Session{Role: role.ID, RoleName: role.Name, Name: *in.RoleSessionName, Issued: c.Now(), Provider: t.by.ID}
+	role, err := iam.AssumeByToken(c, t.provider.ID, a.permissions())
+	if err != nil {
+		return nil, err
+	}
+	s.Provider = t.provider.ID
+	for _, claim := range []string{"sub", "aud", "amr"} { // the role's policies can use these too
+		key := t.provider.URL + ":" + claim
+		iam.SetSessionKey(&s, key, a.role.Keys[key]...)
+	}
 	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
 	if err := until(&s, in.DurationSeconds, min(defaultSession, role.Role.MaxSession), role.Role.MaxSession); err != nil {
 		return nil, err
 	}
-	out, err := auth.NewSession(c.Tx, role.Account, "", s)
-	if err != nil {
-		return nil, err
-	}
-	who := action.Identity{Account: role.Account, Session: &s}
-	return &sts.AssumeRoleWithWebIdentityResponse{Credentials: credentials(out, s), SubjectFromWebIdentityToken: &t.Subject, Provider: &t.Issuer, Audience: &t.audience,
-		AssumedRoleUser: &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}}, nil
+	keys, user, err := issueForRole(c, role, s)
+	return &sts.AssumeRoleWithWebIdentityResponse{
+		Credentials: keys, AssumedRoleUser: user, SourceIdentity: ptr.NonZero(a.sourceIdentity),
+		SubjectFromWebIdentityToken: new(t.text("sub")), Provider: new(t.text("iss")), Audience: &t.audience,
+	}, err
 }

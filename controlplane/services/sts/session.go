@@ -1,13 +1,13 @@
 package sts
 
 import (
-	"regexp"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -22,61 +22,55 @@ const (
 	maxRootToken   = 3600
 )
 
-var sessionName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,64}$`)
-
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
 // assumeRole gives out credentials of a role, to whom it trusts.
 func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleResponse, error) {
-	if !sessionName.MatchString(ptr.Val(in.RoleSessionName)) {
-		return nil, invalid("The RoleSessionName has 2 to 64 letters, digits, and characters of +=,.@_-.")
-	}
 	if len(in.ProvidedContexts) > 0 {
 		return nil, apierr.New("InvalidParameterValue", "Provided contexts are not supported. Leave out ProvidedContexts.")
 	}
-	keys, tags := map[string][]string{"sts:RoleSessionName": {*in.RoleSessionName}}, map[string]string{}
-	for _, t := range in.Tags {
-		if t == nil || ptr.Val(t.Key) == "" {
-			return nil, invalid("A session tag needs a key.")
-		}
-		tags[*t.Key] = ptr.Val(t.Value)
-		keys["aws:TagKeys"] = append(keys["aws:TagKeys"], *t.Key)
-		keys["aws:RequestTag/"+*t.Key] = []string{ptr.Val(t.Value)}
+	a := assumptionOf(c, in)
+	if in.SourceIdentity != nil && *in.SourceIdentity != a.sourceIdentity {
+		return nil, apierr.WithStatus(403, "AccessDenied", "The source identity of this session is %s and cannot be changed.", a.sourceIdentity)
 	}
-	for key, value := range map[string]*string{"sts:ExternalId": in.ExternalId, "sts:SourceIdentity": in.SourceIdentity} {
-		if value != nil {
-			keys[key] = []string{*value}
-		}
+	s, err := a.session(c)
+	if err != nil {
+		return nil, err
 	}
 	given, err := givenCode(c, in.SerialNumber, in.TokenCode)
 	if err != nil {
 		return nil, err
 	}
 	if given {
-		keys["aws:MultiFactorAuthPresent"], keys["aws:MultiFactorAuthAge"] = []string{"true"}, []string{"0"}
+		a.role = a.role.With("aws:MultiFactorAuthPresent", "true").With("aws:MultiFactorAuthAge", "0")
 	}
-	role, err := iam.Assume(c, *in.RoleArn, keys, len(tags) > 0)
+	role, err := iam.Assume(c, a.permissions())
 	if err != nil {
-		return nil, err
-	}
-	s := action.Session{Role: role.ID, RoleName: role.Name, Name: *in.RoleSessionName, Tags: tags, Issued: c.Now()}
-	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
 	most := role.Role.MaxSession
 	if c.Identity.Session != nil && c.Identity.Session.Role != "" {
 		most = min(most, chainedSession)
 	}
+	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
+		return nil, err
+	}
 	if err := until(&s, in.DurationSeconds, min(defaultSession, most), most); err != nil {
 		return nil, err
 	}
+	keys, user, err := issueForRole(c, role, s)
+	return &sts.AssumeRoleResponse{Credentials: keys, AssumedRoleUser: user, SourceIdentity: ptr.NonZero(a.sourceIdentity)}, err
+}
+
+// issueForRole returns the credentials of a role's new session.
+func issueForRole(c *action.Call, role *model.Identity, s action.Session) (*sts.Credentials, *sts.AssumedRoleUser, error) {
+	s.Role, s.RoleName = role.ID, role.Name
 	out, err := auth.NewSession(c.Tx, role.Account, "", s)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	who := action.Identity{Account: role.Account, Session: &s}
-	return &sts.AssumeRoleResponse{Credentials: credentials(out, s), SourceIdentity: in.SourceIdentity,
-		AssumedRoleUser: &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}}, nil
+	return credentials(out, s), &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}, nil
 }
 
 // limit gives a session policies of its own.

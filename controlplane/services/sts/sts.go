@@ -10,7 +10,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
-	"github.com/micacloud/mica/internal/ptr"
 )
 
 // New returns the service.
@@ -29,12 +28,7 @@ func register(r *kit.Registry) {
 	}, assumeRoleWithWebIdentity)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "DecodeAuthorizationMessage", Resource: "message"}, decodeMessage)
 	wire.Handle(r, wire.Spec{Service: "sts", Name: "GetAccessKeyInfo", Resource: "access key", Partial: "no temporary keys"}, getKeyInfo)
-	r.ResourcesOf(sts.Service.Name, func(c *action.Call, _ string, in wire.Input) []wire.Resource {
-		if in, ok := in.(*sts.GetFederationTokenRequest); ok {
-			return []wire.Resource{{ARN: "arn:aws:sts::" + c.Account + ":federated-user/" + ptr.Val(in.Name)}}
-		}
-		return nil // the others look at a role's trust policy themselves
-	})
+	r.ResourcesOf(sts.Service.Name, resources)
 }
 
 // getCallerIdentity names the caller. The user id of an account's root is the account's own, as

@@ -1,6 +1,10 @@
 package model
 
-import "time"
+import (
+	"time"
+
+	"github.com/micacloud/mica/internal/arn"
+)
 
 // The kinds of identities, as they stand in ARNs.
 const (
@@ -28,7 +32,7 @@ type Identity struct {
 
 // RoleDescription is what a role has besides.
 type RoleDescription struct {
-	Trust       string // the policy that says who may take it on
+	Trust       string // the trust policy, with users and roles as unique ids (iam.BindPolicy)
 	Description string
 	MaxSession  int // seconds
 	Used        LastUse
@@ -42,7 +46,7 @@ type InlinePolicy struct {
 
 // ARN names the identity.
 func (i *Identity) ARN() string {
-	return "arn:aws:iam::" + i.Account + ":" + i.Kind + i.Path + i.Name
+	return arn.IAM(i.Account, i.Kind+i.Path+i.Name)
 }
 
 // ManagedPolicy is a policy of an account that can be attached to many identities.
@@ -69,7 +73,7 @@ type PolicyVersion struct {
 
 // ARN names the policy.
 func (p *ManagedPolicy) ARN() string {
-	return "arn:aws:iam::" + p.Account + ":policy" + p.Path + p.Name
+	return arn.IAM(p.Account, "policy"+p.Path+p.Name)
 }
 
 // Version returns the version of a number, or nil.
@@ -95,7 +99,7 @@ type InstanceProfile struct {
 
 // ARN names the profile.
 func (p *InstanceProfile) ARN() string {
-	return "arn:aws:iam::" + p.Account + ":instance-profile" + p.Path + p.Name
+	return arn.IAM(p.Account, "instance-profile"+p.Path+p.Name)
 }
 
 // ProfileAssociation is by what an instance has its role. Without an ID there is none.

@@ -14,7 +14,7 @@ type KMSKey struct {
 	// Deletion is when it is deleted; zero if it is not to be. Window is how many days that was put off.
 	Deletion time.Time
 	Window   int
-	Policy   string // a document
+	Policy   string // a document, with users and roles as unique ids (iam.BindPolicy)
 	Tags     Tags
 	// Materials are what it encrypted with, the newest last. None is ever dropped: each has its number in what
 	// it encrypted.
@@ -54,7 +54,7 @@ type KMSGrant struct {
 	Key string
 	Owned
 	Name       string
-	Grantee    string
+	Grantee    string // this and Retiring are in the form of iam.BindPrincipal
 	Retiring   string
 	Operations []string
 	Equals     map[string]string // constraints on the encryption context

@@ -20,6 +20,8 @@ const (
 // Policy is a parsed document. It never changes, and may be shared.
 type Policy struct {
 	Statements []*Statement
+
+	named []Named
 }
 
 // Statement is one statement of a policy.
@@ -72,6 +74,7 @@ type parser struct {
 	kind      Kind
 	variables bool
 	sids      []string
+	named     []Named
 }
 
 func (p *parser) about(n *node, format string, args ...any) error {
@@ -132,6 +135,7 @@ func (p *parser) policy(root *node) (*Policy, error) {
 		s.Index = i
 		out.Statements = append(out.Statements, s)
 	}
+	out.named = p.named
 	return out, nil
 }
 

@@ -3,6 +3,8 @@ package policy
 import (
 	"regexp"
 	"strings"
+
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // PrincipalKind says what sort of caller one is.
@@ -32,7 +34,7 @@ type Principal struct {
 // ARN names the principal as aws:PrincipalArn does: of a session that is its role.
 func (p Principal) ARN() string {
 	if p.Federated != "" {
-		return "arn:aws:sts::" + p.Account + ":federated-user/" + p.Federated
+		return arn.Of("sts", "", p.Account, "federated-user/"+p.Federated)
 	}
 	path := p.Path
 	if path == "" {
@@ -40,11 +42,11 @@ func (p Principal) ARN() string {
 	}
 	switch p.Kind {
 	case User:
-		return "arn:aws:iam::" + p.Account + ":user" + path + p.Name
+		return arn.IAM(p.Account, "user"+path+p.Name)
 	case Session:
-		return "arn:aws:iam::" + p.Account + ":role" + path + p.Name
+		return arn.IAM(p.Account, "role"+path+p.Name)
 	case Root:
-		return "arn:aws:iam::" + p.Account + ":root"
+		return arn.Root(p.Account)
 	default:
 		return p.Name
 	}
@@ -53,7 +55,7 @@ func (p Principal) ARN() string {
 // SessionARN names the caller as GetCallerIdentity does.
 func (p Principal) SessionARN() string {
 	if p.Kind == Session {
-		return "arn:aws:sts::" + p.Account + ":assumed-role/" + p.Name + "/" + p.Session
+		return arn.Of("sts", "", p.Account, "assumed-role/"+p.Name+"/"+p.Session)
 	}
 	return p.ARN()
 }
@@ -67,8 +69,12 @@ type principal struct {
 var (
 	accountForm   = regexp.MustCompile(`^\d{12}$`)
 	principalForm = regexp.MustCompile(`^arn:aws:(iam::\d{12}:(root|(user|role)/[^*]+)|sts::\d{12}:(assumed-role/[^/*]+/[^/*]+|federated-user/[^/*]+))$`)
-	uniqueIDForm  = regexp.MustCompile(`^A[A-Z0-9]{15,}$`)
+	uniqueIDForm  = regexp.MustCompile(`^A[A-Z0-9]{15,}(:[^/*]+)?$`) // of a user or role, or of a session
 )
+
+func isAWSPrincipal(text string) bool {
+	return principalForm.MatchString(text) || uniqueIDForm.MatchString(text)
+}
 
 func (p *parser) principal(s *Statement, n *node, in map[string]*node) error {
 	plain, negated := in["Principal"], in["NotPrincipal"]
@@ -118,6 +124,7 @@ func (p *parser) principal(s *Statement, n *node, in map[string]*node) error {
 				return err
 			}
 			s.principals = append(s.principals, one)
+			p.named = append(p.named, Named{kind, item.text, item.start, item.end})
 		}
 	}
 	return nil
@@ -133,8 +140,8 @@ func (p *parser) onePrincipal(kind string, item *node) (principal, error) {
 	case kind != "AWS":
 		return one, p.about(item, "%q names nobody: wildcards stand for no part of a name", item.text)
 	case accountForm.MatchString(item.text):
-		one.text = "arn:aws:iam::" + item.text + ":root"
-	case !principalForm.MatchString(item.text) && !uniqueIDForm.MatchString(item.text):
+		one.text = arn.Root(item.text)
+	case !isAWSPrincipal(item.text):
 		return one, p.about(item, "%q is no principal: it is \"*\", an account, or the whole ARN of an account's root, a user, a role or a session; wildcards stand for no part of it", item.text)
 	}
 	return one, nil
@@ -163,7 +170,7 @@ func (e principal) of(p *Principal) grant {
 		return nobody
 	case e.kind != "AWS" || p.Account == "":
 		return nobody
-	case e.text == "arn:aws:iam::"+p.Account+":root" && p.Kind != Root:
+	case e.text == arn.Root(p.Account) && p.Kind != Root:
 		return byAccount
 	case e.text == p.ARN(), p.ID != "" && e.text == p.ID:
 		if p.Kind == Session {
@@ -183,7 +190,7 @@ func (s *Statement) speaksOf(p *Principal, bounded bool) grant {
 	for _, e := range s.principals {
 		g := e.of(p)
 		best = max(best, g)
-		account = account || e.kind != "AWS" && g > nobody || e.kind == "AWS" && e.text == "arn:aws:iam::"+p.Account+":root"
+		account = account || e.kind != "AWS" && g > nobody || e.kind == "AWS" && e.text == arn.Root(p.Account)
 	}
 	if !s.notPrincipal {
 		return best

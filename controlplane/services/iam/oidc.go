@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 const maxIssuers, maxClients, maxThumbprints = 100, 100, 5
@@ -82,13 +83,13 @@ func registerIssuers(r *registry) {
 	})
 	wire.Handle(r, writes("TagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.TagOpenIDConnectProviderRequest) (*iam.TagOpenIDConnectProviderResult, error) {
 		return done[iam.TagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
-			p.Tags, err = retagged(p.Tags, in.Tags, nil)
+			p.Tags, err = retagged(p.Tags, in.RequestTags(), nil)
 			return err
 		}))
 	})
 	wire.Handle(r, writes("UntagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.UntagOpenIDConnectProviderRequest) (*iam.UntagOpenIDConnectProviderResult, error) {
 		return done[iam.UntagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
-			p.Tags, err = retagged(p.Tags, nil, in.TagKeys)
+			p.Tags, err = retagged(p.Tags, nil, in.RemovedTagKeys())
 			return err
 		}))
 	})
@@ -107,7 +108,12 @@ func listed(s []string) []string { return mapped(s, same) }
 
 // issuerARN names an account's provider of an issuer, whose URL is without https://.
 func issuerARN(account, issuer string) string {
-	return "arn:aws:iam::" + account + ":oidc-provider/" + issuer
+	return arn.IAM(account, "oidc-provider/"+issuer)
+}
+
+// issuerName returns an issuer's URL as ARNs and condition keys have it.
+func issuerName(url string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(url, "https://"), "/")
 }
 
 // IssuerOf returns what an account has of the issuer of a token, by the URL that the token names; nil if it does
@@ -125,7 +131,7 @@ func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*
 	if err != nil || u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" || strings.ContainsAny(*in.Url, "*? ") {
 		return nil, invalid("Invalid Open ID Connect Provider URL")
 	}
-	name := strings.TrimSuffix(strings.TrimPrefix(*in.Url, "https://"), "/")
+	name := issuerName(*in.Url)
 	p := &model.OIDCProvider{ID: issuerARN(c.Account, name), Account: c.Account, URL: name, Created: c.Now()}
 	if store.OIDCProviders.Get(c.Tx, p.ID) != nil {
 		return nil, exists("Provider with url %s already exists.", *in.Url)
@@ -139,7 +145,7 @@ func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*
 	if p.Thumbprints, err = thumbprints(in.ThumbprintList); err != nil {
 		return nil, err
 	}
-	if p.Tags, err = withTags(nil, in.Tags); err != nil {
+	if p.Tags, err = withTags(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	return &iam.CreateOpenIDConnectProviderResponse{OpenIDConnectProviderArn: &p.ID, Tags: tagsOf(p.Tags)}, store.OIDCProviders.Put(c.Tx, p)

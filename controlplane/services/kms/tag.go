@@ -1,0 +1,55 @@
+package kms
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
+)
+
+var tagRule = kit.TagRule{Invalid: "TagException", TooMany: "LimitExceededException"}
+
+// resourceTags is the service's Tags. Aliases have no tags.
+func resourceTags(c *action.Call, a arn.ARN) model.Tags {
+	if k := envelope.Find(c, c.Account, c.Region, a.String()); k != nil && k.ARN() == a.String() {
+		return k.Tags
+	}
+	return nil
+}
+
+func (a *API) tagResource(c *action.Call, in *kms.TagResourceRequest) (*kms.TagResourceResult, error) {
+	k, err := lasting(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	if next.Tags, err = tagRule.Add(k.Tags, in.RequestTags()); err != nil {
+		return nil, err
+	}
+	return nil, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) untagResource(c *action.Call, in *kms.UntagResourceRequest) (*kms.UntagResourceResult, error) {
+	k, err := lasting(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	next := *k
+	next.Tags = tagRule.Remove(k.Tags, in.RemovedTagKeys())
+	return nil, store.KMSKeys.Put(c.Tx, &next)
+}
+
+func (a *API) listResourceTags(c *action.Call, in *kms.ListResourceTagsRequest) (*kms.ListResourceTagsResponse, error) {
+	k, err := key(c, in.KeyId)
+	if err != nil {
+		return nil, err
+	}
+	all := kit.TagList(k.Tags, func(key, value *string) *kms.Tag { return &kms.Tag{TagKey: key, TagValue: value} })
+	rows, next, more, err := page(c, "ListResourceTags"+k.ID, in.Limit, in.Marker, 50, slices.Values(all), func(t *kms.Tag) string { return *t.TagKey })
+	return &kms.ListResourceTagsResponse{Tags: append([]*kms.Tag{}, rows...), NextMarker: next, Truncated: more}, err
+}
