@@ -1,0 +1,104 @@
+package ssm
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// maxLabels is how many a version may have.
+const maxLabels = 10
+
+// labelForm is what labels are; they do not begin with a number, aws or ssm.
+var labelForm = regexp.MustCompile(`^[a-zA-Z_.\-][a-zA-Z0-9_.\-]{0,99}$`)
+
+func validLabel(l string) bool {
+	low := strings.ToLower(l)
+	return labelForm.MatchString(l) && !strings.HasPrefix(low, "aws") && !strings.HasPrefix(low, "ssm")
+}
+
+// labelled returns the version of a parameter that has a label, or nil.
+func labelled(c *action.Call, p *model.Parameter, label string) *model.ParameterVersion {
+	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {
+		if slices.Contains(v.Labels, label) {
+			return v
+		}
+	}
+	return nil
+}
+
+// relabel writes a version with other labels.
+func relabel(c *action.Call, v *model.ParameterVersion, labels []string) error {
+	next := *v
+	next.Labels = labels
+	return store.ParameterVersions.Put(c.Tx, &next)
+}
+
+// labelParameterVersion gives labels to a version, and takes them from others of the parameter.
+func (a *API) labelParameterVersion(c *action.Call, in *ssm.LabelParameterVersionRequest) (*ssm.LabelParameterVersionResult, error) {
+	p, v, err := versionOf(c, *in.Name, in.ParameterVersion)
+	if err != nil {
+		return nil, err
+	}
+	number := int64(v.Number)
+	out := &ssm.LabelParameterVersionResult{InvalidLabels: []string{}, ParameterVersion: &number}
+	labels := slices.Clone(v.Labels)
+	for _, l := range in.Labels {
+		switch {
+		case !validLabel(l):
+			out.InvalidLabels = append(out.InvalidLabels, l)
+		case !slices.Contains(labels, l):
+			if other := labelled(c, p, l); other != nil {
+				if err := relabel(c, other, slices.DeleteFunc(slices.Clone(other.Labels), func(have string) bool { return have == l })); err != nil {
+					return nil, err
+				}
+			}
+			labels = append(labels, l)
+		}
+	}
+	if len(labels) > maxLabels {
+		return nil, apierr.New("ParameterVersionLabelLimitExceeded", "A parameter version can have maximum %d labels. Move one or more labels to another version and try again.", maxLabels)
+	}
+	return out, relabel(c, v, labels)
+}
+
+func (a *API) unlabelParameterVersion(c *action.Call, in *ssm.UnlabelParameterVersionRequest) (*ssm.UnlabelParameterVersionResult, error) {
+	_, v, err := versionOf(c, *in.Name, in.ParameterVersion)
+	if err != nil {
+		return nil, err
+	}
+	out := &ssm.UnlabelParameterVersionResult{RemovedLabels: []string{}, InvalidLabels: []string{}}
+	labels := slices.Clone(v.Labels)
+	for _, l := range in.Labels {
+		if at := slices.Index(labels, l); at >= 0 {
+			labels = slices.Delete(labels, at, at+1)
+			out.RemovedLabels = append(out.RemovedLabels, l)
+		} else {
+			out.InvalidLabels = append(out.InvalidLabels, l)
+		}
+	}
+	return out, relabel(c, v, labels)
+}
+
+// versionOf returns the version of a parameter with a number, or the newest.
+func versionOf(c *action.Call, reference string, number *int64) (*model.Parameter, *model.ParameterVersion, error) {
+	name, _ := split(c, reference)
+	p := find(c, name)
+	if p == nil {
+		return nil, nil, notFound(reference)
+	}
+	if number == nil {
+		return p, store.ParameterVersions.Get(c, versionID(p, p.Newest)), nil
+	}
+	v := store.ParameterVersions.Get(c, versionID(p, int(*number)))
+	if v == nil {
+		return nil, nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version %d of %s. Verify the version and try again.", *number, p.Name)
+	}
+	return p, v, nil
+}

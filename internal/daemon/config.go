@@ -1,0 +1,160 @@
+package daemon
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+)
+
+// Config holds the settings that an operator can choose. A field's tag names its flag, which is declared in
+// config_flags.go. Load fills the tagged fields, and check validates them and derives the other fields.
+type Config struct {
+	DataDir    string `flag:"data-dir"`
+	RunDir     string `flag:"run-dir"`
+	KeyFile    string `flag:"key-file"`
+	NamePrefix string `flag:"name-prefix"`
+
+	Region    []string `flag:"region"`
+	Zones     []string `flag:"zones"`
+	HostZone  string   `flag:"host-zone"`
+	AccountID string   `flag:"account-id"`
+	RootKey   string   `flag:"root-access-key"`
+	RootPass  string   `flag:"root-secret-key"`
+
+	Listen     string `flag:"listen"`
+	ListenHTTP string `flag:"listen-http"`
+	ListenDNS  string `flag:"listen-dns"`
+	// ListenMetrics is for an agent by itself, which has no API.
+	ListenMetrics string `flag:"listen-metrics"`
+	// SerialListen is where SSH reaches serial consoles.
+	SerialListen string        `flag:"serial-console-listen"`
+	ServerName   []string      `flag:"server-name"`
+	Skew         time.Duration `flag:"signature-skew"`
+	Pprof        bool          `flag:"pprof"`
+	LogLevel     string        `flag:"log-level"`
+	LogFormat    string        `flag:"log-format"`
+	Throttle     bool          `flag:"throttle"`
+
+	Hypervisor  string  `flag:"hypervisor"`
+	LibvirtURI  string  `flag:"libvirt-socket"`
+	Accel       string  `flag:"accel"`
+	Emulator    string  `flag:"emulator"`
+	Nested      bool    `flag:"nested-virtualization"`
+	PublicPool  string  `flag:"public-pool"`
+	PoolOnLAN   bool    `flag:"public-pool-on-lan"`
+	TypesFile   string  `flag:"instance-types"`
+	MTU         int     `flag:"mtu"`
+	Rates       bool    `flag:"network-rates"`
+	Underlay    string  `flag:"underlay"`
+	MovePort    int     `flag:"migration-port"`
+	CPURatio    int     `flag:"cpu-overcommit"`
+	MemRatio    float64 `flag:"memory-overcommit"`
+	SpotReserve int     `flag:"spot-reserve"`
+	DiskRatio   float64 `flag:"disk-overcommit"`
+	Placement   string  `flag:"placement"`
+
+	Quota    []string `flag:"quota"`
+	Metadata string   `flag:"metadata-tokens"`
+
+	Audit     []string      `flag:"audit"`
+	AuditKeep time.Duration `flag:"audit-keep"`
+	Trails    string        `flag:"trails"`
+
+	EventCommand []string `flag:"event-command"`
+	EventReach   []string `flag:"event-reach"`
+	SMTP         string   `flag:"smtp"`
+	SMTPFrom     string   `flag:"smtp-from"`
+	RemoteWrite  string   `flag:"remote-write"`
+
+	ImageBucket []string `flag:"image-bucket"`
+	ImageReach  []string `flag:"image-reach"`
+
+	IssuerReach []string `flag:"issuer-reach"`
+
+	GuestReach []string `flag:"guest-reach"`
+	Resolvers  []string `flag:"guest-resolvers"`
+	EndRevoked bool     `flag:"end-revoked-connections"`
+	TunnelPort int      `flag:"tunnel-port"`
+
+	StorageDir    string        `flag:"storage-dir"`
+	StorageName   string        `flag:"storage-name"`
+	Snapshots     string        `flag:"snapshots"`
+	CephPool      string        `flag:"ceph-pool"`
+	CephUser      string        `flag:"ceph-user"`
+	CephConfig    string        `flag:"ceph-config"`
+	VolumesAtOnce bool          `flag:"volumes-at-once"`
+	GuestMetrics  bool          `flag:"guest-metrics"`
+	HostLease     time.Duration `flag:"host-lease"`
+	ClockOffset   time.Duration `flag:"clock-offset"`
+
+	SimHosts  int    `flag:"sim-hosts"`
+	SimVCPUs  int    `flag:"sim-vcpus"`
+	SimMemory string `flag:"sim-memory"`
+
+	ClusterListen    string        `flag:"cluster-listen"`
+	ClusterAdvertise string        `flag:"cluster-advertise"`
+	Bootstrap        bool          `flag:"bootstrap"`
+	Join             []string      `flag:"join"`
+	Token            string        `flag:"token"`
+	CertificateLife  time.Duration `flag:"certificate-life"`
+	RemoveDeadAfter  time.Duration `flag:"remove-dead-after"`
+	UpgradeGrace     time.Duration `flag:"upgrade-grace"`
+	Heartbeat        time.Duration `flag:"heartbeat"`
+	HostName         string        `flag:"host-name"`
+
+	// origins names the line of a file or the variable that a setting came from. Flags and defaults have no entry.
+	origins map[string]string
+
+	regions []regionConfig
+	pool    netip.Prefix
+	reach   []netip.Prefix
+	quotas  map[string]int
+	audit   trail.What
+
+	eventCommands map[string]string
+	eventReach    []netip.Prefix
+	mailer        *eventbus.Mailer
+	imageBuckets  map[string]string
+	imageReach    []netip.Prefix
+	issuerReach   []netip.Prefix
+	// serverOnly and hostOnly say that only the one is in this process.
+	serverOnly, hostOnly bool
+}
+
+// regionConfig is a region with the names of its zones.
+type regionConfig struct {
+	Name  string
+	Zones []string
+}
+
+// now is this server's wall clock, for what it writes, decides and verifies. Leases and
+// elections go by clocks that nobody sets; certificates by the machine's own.
+func (c *Config) now() time.Time { return time.Now().Add(c.ClockOffset) }
+
+// policy is how hosts are chosen.
+func (c *Config) policy() scheduler.Policy {
+	return scheduler.Policy{Strategy: scheduler.Strategy(c.Placement), VCPURatio: c.CPURatio, MemoryPercent: int(c.MemRatio*100 + 0.5), DiskPercent: int(c.DiskRatio*100 + 0.5), SpotReserve: c.SpotReserve}
+}
+
+// zone returns the full name of a zone, of which the first region's may be given as letters.
+func (c *Config) zone(name string) (string, error) {
+	if len(name) == 1 {
+		name = c.regions[0].Name + name
+	}
+	if !slices.ContainsFunc(c.regions, func(r regionConfig) bool { return slices.Contains(r.Zones, name) }) {
+		return "", fmt.Errorf("%q is no zone of the regions", name)
+	}
+	return name, nil
+}
+
+func (c *Config) regionNames() (out []string) {
+	for _, r := range c.regions {
+		out = append(out, r.Name)
+	}
+	return out
+}

@@ -1,0 +1,22 @@
+package daemon
+
+import (
+	"context"
+	"path/filepath"
+
+	"github.com/micacloud/mica/hostagent/guardian"
+)
+
+// guardianFolder is where agent and guardian meet.
+func guardianFolder(runDir string) guardian.Folder {
+	return guardian.Folder(filepath.Join(runDir, "guardian"))
+}
+
+// RunGuardian runs `mica guardian` until ctx ends.
+func RunGuardian(ctx context.Context, runDir, logFormat string) error {
+	log, err := newLogger(&Config{LogLevel: "info", LogFormat: logFormat})
+	if err != nil {
+		return err
+	}
+	return (&guardian.Guardian{Folder: guardianFolder(runDir), Log: log}).Run(ctx)
+}

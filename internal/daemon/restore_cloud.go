@@ -1,0 +1,174 @@
+package daemon
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/seal"
+)
+
+// A data directory that `mica backup restore` has written has a file that says how far it came. Until a server has
+// started on the directory it holds nothing new, so the command may replace it.
+const (
+	restorePrepared = "prepared"
+	restoreStarted  = "started"
+)
+
+func (c *Config) restoreFile() string { return filepath.Join(c.DataDir, "restore") }
+
+func (c *Config) restoreStep() string {
+	b, _ := os.ReadFile(c.restoreFile()) // most directories have none
+	return strings.TrimSpace(string(b))
+}
+
+// noteRestoreStarted is called before a server opens the data directory.
+func (c *Config) noteRestoreStarted(log *slog.Logger) error {
+	if exists(filepath.Join(c.DataDir, "lost-hosts.json")) {
+		log.Error("an earlier release prepared this data directory for a restore that has not ended: run `mica backup restore` again with an empty data directory")
+	}
+	if c.restoreStep() != restorePrepared {
+		return nil
+	}
+	if _, err := cluster.FindLog(c.DataDir, c.raftDir(), c.hadLog); err != nil || !exists(c.raftDir()) {
+		return fmt.Errorf("%s: `mica backup restore` was interrupted: run it again", c.DataDir)
+	}
+	return atomicfile.Write(c.restoreFile(), []byte(restoreStarted+"\n"), 0o600)
+}
+
+// RestoreStarted reports whether a server has run on the data directory since PrepareRestore wrote it.
+func (c *Config) RestoreStarted() bool { return c.restoreStep() == restoreStarted }
+
+// CheckRestoreTarget returns an error if a restore would overwrite a server's state.
+func (c *Config) CheckRestoreTarget() error {
+	if files, err := os.ReadDir(c.raftDir()); err == nil && len(files) > 0 && c.restoreStep() != restorePrepared {
+		return fmt.Errorf("%s has a state already: restore into an empty data directory (--data-dir), or use `mica backup restore-instance` for a part of a running cloud", c.DataDir)
+	}
+	return nil
+}
+
+// operatorOf returns the operator's account and first region, from the settings that were saved with a state.
+func operatorOf(info cluster.BackupInfo) (model.Owned, error) {
+	var settings struct {
+		Account string   `json:"account-id"`
+		Regions []string `json:"region"`
+	}
+	if err := json.Unmarshal(info.Settings, &settings); err != nil || len(settings.Regions) == 0 {
+		return model.Owned{}, errors.Join(errors.New("the saved settings name no region"), err)
+	}
+	region, _, _ := strings.Cut(settings.Regions[0], "=")
+	return model.Owned{Account: settings.Account, Region: region}, nil
+}
+
+// shutOutOld revokes a member of the original cloud. The server of `mica up` always has the same id, so its row is
+// deleted instead.
+func shutOutOld(tx *store.Tx, id string) error {
+	if err := cluster.ShutOut(tx, id); err != nil || id != aloneID {
+		return err
+	}
+	return store.Memberships.Delete(tx, id)
+}
+
+// RestoreOptions are the operator's choices for PrepareRestore.
+type RestoreOptions struct {
+	// Trial makes a cloud that never writes to the repository, and Stopped leaves all instances stopped.
+	Trial, Stopped bool
+	// Cluster prepares the directory for `mica server` instead of `mica up`.
+	Cluster bool
+}
+
+// PrepareRestore writes the data directory and the key file from a backup. The info is that of the plan's state.
+func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, info cluster.BackupInfo, opt RestoreOptions) error {
+	operator, err := operatorOf(info)
+	if err == nil {
+		err = plan.Apply(ctx, backup.RestoreOptions{Operator: operator, Trial: opt.Trial, Stopped: opt.Stopped, ShutOut: shutOutOld})
+	}
+	if err != nil {
+		return err
+	}
+	var state bytes.Buffer
+	if _, err := plan.DB().Snapshot().WriteTo(&state); err != nil {
+		return err
+	}
+	if err := clearTarget(cfg); err != nil {
+		return err
+	}
+	failpoint.Hit("restore.cleared")
+	if err := installSecrets(cfg, info.Secrets); err != nil {
+		return err
+	}
+	if opt.Cluster {
+		return RestoreServer(cfg, info, &state)
+	}
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
+		return err
+	}
+	if err := consensus.Restore(consensus.Config{ID: aloneID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, aloneID, &state); err != nil {
+		return err
+	}
+	failpoint.Hit("restore.written")
+	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), aloneID)
+}
+
+// clearTarget marks the directory as being restored, and removes what an earlier attempt left.
+func clearTarget(cfg *Config) error {
+	if err := errors.Join(cfg.makeDirs(), cfg.CheckRestoreTarget()); err != nil {
+		return err
+	}
+	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromBackup}); err != nil {
+		return err
+	}
+	if err := atomicfile.Write(cfg.restoreFile(), []byte(restorePrepared+"\n"), 0o600); err != nil {
+		return err
+	}
+	files, _ := os.ReadDir(cfg.raftDir()) // the folder itself may be a mount point
+	for _, f := range files {
+		if err := os.RemoveAll(filepath.Join(cfg.raftDir(), f.Name())); err != nil {
+			return err
+		}
+	}
+	for _, name := range []string{filepath.Join("pki", "member.pem"), "server-id"} {
+		if err := os.RemoveAll(filepath.Join(cfg.DataDir, name)); err != nil {
+			return err
+		}
+	}
+	if !exists(cfg.agentDir()) {
+		return nil
+	}
+	// A machine that lost only its log becomes a new host: the old one knows more than the restored state.
+	return os.Rename(cfg.agentDir(), cfg.agentDir()+".before-restore-"+time.Now().UTC().Format("20060102T150405Z"))
+}
+
+// installSecrets adds the backup's keys to the key file, and installs its CA so that clients keep trusting the API.
+// States of releases before schema 7 have neither.
+func installSecrets(cfg *Config, secrets *cluster.BackupSecrets) error {
+	if secrets == nil {
+		return nil
+	}
+	keys, err := seal.Load(cfg.KeyPath())
+	if err == nil {
+		err = keys.Add(secrets.KeyFile)
+	}
+	if err != nil {
+		return err
+	}
+	if _, err := pki.Install(cfg.PKIDir(), secrets.Authority, secrets.AuthorityKey); err != nil {
+		return fmt.Errorf("%w; remove that folder, and run this again", err)
+	}
+	return nil
+}

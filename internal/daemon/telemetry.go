@@ -1,0 +1,124 @@
+package daemon
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/telemetry"
+	"github.com/micacloud/mica/controlplane/services/logs"
+	"github.com/micacloud/mica/hostagent/doctor"
+)
+
+// The folders of telemetry in a server's data directory.
+const (
+	metricsDir   = "metrics"
+	logEventsDir = "log-events"
+)
+
+// TelemetryChecks returns doctor's line for each store of telemetry that exists on this machine.
+func TelemetryChecks(dataDir string) (checks []doctor.Check) {
+	for _, name := range []string{metricsDir, logEventsDir} {
+		if dir := filepath.Join(dataDir, name); exists(dir) {
+			checks = append(checks, telemetryCheck("stored "+strings.ReplaceAll(name, "-", " "), dir))
+		}
+	}
+	return checks
+}
+
+// telemetryCheck only warns, because the rest of Mica works without telemetry.
+func telemetryCheck(name, dir string) doctor.Check {
+	health, err := telemetry.ReadHealth(dir)
+	problems, fixes := health.Failures, []string(nil)
+	if len(problems) > 0 {
+		fixes = append(fixes, "remove the cause, such as a lack of disk space or memory; Mica keeps retrying")
+	}
+	if n := len(health.Damaged); n > 0 {
+		problems = append(problems, fmt.Sprintf("damaged data was set aside in %s (%d in all; the latest is %s)", health.DamagedDir, n, health.Damaged[n-1]))
+		fixes = append(fixes, "check the disk, then move or delete "+health.DamagedDir+"; in a cluster, the data is copied again from the other servers")
+	}
+	if err != nil {
+		problems = append(problems, err.Error())
+	}
+	if len(problems) == 0 {
+		return doctor.Check{Name: name, Status: doctor.Pass, Detail: "no damage has been found"}
+	}
+	return doctor.Check{Name: name, Status: doctor.Warn, Detail: strings.Join(problems, "; "), Fix: strings.Join(fixes, "; ")}
+}
+
+// telemetryStores are a server's metrics and log events, and the writer that feeds both from log lines.
+type telemetryStores struct {
+	samples   *telemetry.Metrics
+	logEvents *telemetry.Logs
+	lines     *logs.Writer
+}
+
+// openTelemetry opens the stores. Log subscriptions deliver through targets.
+func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStores, error) {
+	remote, err := s.remoteWriter()
+	if err != nil {
+		return telemetryStores{}, err
+	}
+	retention := func(ctx context.Context) (func(string) int64, error) {
+		v, err := s.node.Read(ctx)
+		return func(stream string) int64 { return logs.Oldest(v, stream, time.Now()) }, err
+	}
+	samples := telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log)
+	samples.Remote = remote
+	logEvents := telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, logEventsDir), s.log, retention)
+	return telemetryStores{samples, logEvents, &logs.Writer{Events: logEvents, Metrics: samples, Post: targets.Post, Log: s.log}}, nil
+}
+
+// remoteWriter returns nil unless samples are to go to a store of the operator's too.
+func (s *serverProcess) remoteWriter() (*telemetry.Remote, error) {
+	address, err := SecretText("remote-write", s.cfg.RemoteWrite)
+	if err != nil || address == "" {
+		return nil, err
+	}
+	return telemetry.NewRemote(address, s.log)
+}
+
+// mirror keeps a store the same as the other servers', which ask each other at a path.
+func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mirror) {
+	if s.cluster == nil {
+		s.bg.wg.Go(func() { m.Run(ctx, func() map[string]telemetry.Peer { return nil }) })
+		return
+	}
+	s.cluster.HandleServers("POST "+path, answering(m.Answer))
+	peers := func() map[string]telemetry.Peer {
+		out := map[string]telemetry.Peer{}
+		for id, ask := range s.cluster.Others() {
+			out[id] = func(ctx context.Context, q telemetry.Question) (a telemetry.Answer, err error) {
+				ctx, cancel := context.WithTimeout(ctx, time.Minute)
+				defer cancel()
+				err = ask(ctx, path, q, &a)
+				return a, err
+			}
+		}
+		return out
+	}
+	s.bg.wg.Go(func() { m.Run(ctx, peers) })
+}
+
+// answering is the other end of a cluster.Ask.
+func answering[Q, A any](answer func(context.Context, Q) (A, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		var q Q
+		if err := json.NewDecoder(io.LimitReader(r.Body, 64<<10)).Decode(&q); err != nil {
+			http.Error(w, err.Error(), http.StatusBadRequest)
+			return
+		}
+		a, err := answer(r.Context(), q)
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		_ = json.NewEncoder(w).Encode(a) // a caller who left hears nothing
+	}
+}
