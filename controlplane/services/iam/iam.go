@@ -23,7 +23,15 @@ type registry = wire.Registry[*action.Call]
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	env.Access = new(Access)
-	return kit.Service{API: iam.Service, Register: register, Tags: resourceTags, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys}
+	return kit.Service{
+		API: iam.Service, Policies: managedPolicies, Tags: resourceTags, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys,
+		Register: func(r *kit.Registry) {
+			for _, s := range env.Services {
+				awsPolicies.add(s.Policies)
+			}
+			register(r)
+		},
+	}
 }
 
 func register(r *kit.Registry) {

@@ -44,7 +44,7 @@ func registerManaged(r *registry) {
 
 // policyNamed returns the managed policy of an ARN that an account can use, or nil.
 func policyNamed(r store.Reader, account, arn string) *model.ManagedPolicy {
-	if p := readyPolicy(arn); p != nil {
+	if p := awsPolicies.get(arn); p != nil {
 		return p
 	}
 	p := store.ManagedPolicies.First(r, "name", store.IAMName(account, "policy", arn[strings.LastIndexByte(arn, '/')+1:]))
@@ -172,7 +172,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 		}
 	}
 	if ptr.Val(in.Scope) != "Local" {
-		for _, p := range readyPolicies {
+		for _, p := range awsPolicies.list() {
 			take(p)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -102,3 +103,6 @@ func (w *world) refuses(code, text, name string, params ...string) {
 		w.t.Errorf("%s %v: %v, want %s with %q", name, params, err, code, text)
 	}
 }
+
+// A world installs only IAM, but its tests attach the managed policies of other services too.
+func init() { services.New(services.Config{}) }

@@ -1,0 +1,68 @@
+package iam
+
+import (
+	"cmp"
+	"hash/fnv"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// everyAccount is the account in the ARNs of AWS managed policies.
+const everyAccount = "aws"
+
+// catalog has AWS managed policies by ARN.
+type catalog struct {
+	mu    sync.RWMutex
+	byARN map[string]*model.ManagedPolicy
+}
+
+// awsPolicies has the policies of the installed services. They are constants of the program, so all environments in a
+// process share them: installing a service adds its policies, and nothing changes or removes one.
+var awsPolicies = (&catalog{byARN: map[string]*model.ManagedPolicy{}}).add(managedPolicies)
+
+func (c *catalog) add(policies []kit.Policy) *catalog {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range policies {
+		if row := awsPolicy(p); c.byARN[row.ARN()] == nil {
+			c.byARN[row.ARN()] = row
+		}
+	}
+	return c
+}
+
+// get returns the policy with an ARN, or nil.
+func (c *catalog) get(arn string) *model.ManagedPolicy {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.byARN[arn]
+}
+
+// list returns all policies, in no order.
+func (c *catalog) list() []*model.ManagedPolicy {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return slices.Collect(maps.Values(c.byARN))
+}
+
+// awsPolicy returns a service's policy as IAM shows it. The id follows from the name, so it is the same in every release.
+func awsPolicy(p kit.Policy) *model.ManagedPolicy {
+	h := fnv.New64a()
+	h.Write([]byte(p.Name))
+	id := []byte("ANPAMICA")
+	for n := h.Sum64(); len(id) < 21; n /= 26 {
+		id = append(id, 'A'+byte(n%26))
+	}
+	created := time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
+	document := `{"Version":"2012-10-17","Statement":[` + strings.Join(p.Statements, ",") + `]}`
+	return &model.ManagedPolicy{
+		ID: string(id), Account: everyAccount, Name: p.Name, Path: cmp.Or(p.Path, "/"), Description: p.Description,
+		Created: created, Updated: created, Default: 1, Last: 1, Versions: []model.PolicyVersion{{Number: 1, Created: created, Document: document}},
+	}
+}

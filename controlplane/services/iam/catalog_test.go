@@ -1,0 +1,41 @@
+package iam_test
+
+import (
+	"cmp"
+	"net/url"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+)
+
+// Identities in existing clouds have these policies attached. testdata/aws_managed.tsv has their ARNs, ids, descriptions
+// and documents as they were released.
+func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
+	c := newCloud(t)
+	golden, err := os.ReadFile("testdata/aws_managed.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	line := func(arn string) string {
+		p := c.do("iam:GetPolicy", args{"PolicyArn": arn})
+		document, _ := url.QueryUnescape(member(c.do("iam:GetPolicyVersion", args{"PolicyArn": arn, "VersionId": "v1"}), "Document"))
+		if _, err := policy.Parse(policy.Identity, document); err != nil {
+			t.Errorf("%s: %v", arn, err)
+		}
+		return strings.Join([]string{arn, member(p, "PolicyId"), member(p, "Description"), document}, "\t") + "\n"
+	}
+	for want := range strings.Lines(string(golden)) {
+		if arn, _, _ := strings.Cut(want, "\t"); line(arn) != want {
+			t.Errorf("got  %swant %s", line(arn), want)
+		}
+	}
+	for _, s := range c.Services {
+		for _, p := range s.Policies {
+			if got := line("arn:aws:iam::aws:policy" + cmp.Or(p.Path, "/") + p.Name); !strings.Contains(string(golden), got) {
+				t.Errorf("add this line to testdata/aws_managed.tsv:\n%s", got)
+			}
+		}
+	}
+}

@@ -1,0 +1,25 @@
+package ssm
+
+import "github.com/micacloud/mica/controlplane/services/kit"
+
+// managedPolicies are the AWS managed policies of SSM.
+var managedPolicies = []kit.Policy{
+	{
+		Name: "AmazonSSMManagedInstanceCore", Description: "What the SSM agent in a guest needs.",
+		Statements: []string{
+			kit.AllowAll(
+				"ssm:DescribeAssociation", "ssm:DescribeDocument", "ssm:GetDeployablePatchSnapshotForInstance", "ssm:GetDocument",
+				"ssm:GetManifest", "ssm:GetParameter", "ssm:GetParameters", "ssm:ListAssociations", "ssm:ListInstanceAssociations",
+				"ssm:PutComplianceItems", "ssm:PutConfigurePackageResult", "ssm:PutInventory", "ssm:UpdateAssociationStatus",
+				"ssm:UpdateInstanceAssociationStatus", "ssm:UpdateInstanceInformation",
+			),
+			kit.AllowAll("ssmmessages:*", "ec2messages:*"),
+		},
+	},
+	{
+		Name: "AmazonSSMReadOnlyAccess", Description: "Looking at SSM.",
+		Statements: []string{
+			kit.AllowAll("ssm:Describe*", "ssm:Get*", "ssm:List*"),
+		},
+	},
+}
