@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -43,7 +44,7 @@ func registerManaged(r *registry) {
 
 // policyNamed returns the managed policy of an ARN that an account can use, or nil.
 func policyNamed(r store.Reader, account, arn string) *model.ManagedPolicy {
-	if p := readyPolicy(arn); p != nil {
+	if p := awsPolicies.get(arn); p != nil {
 		return p
 	}
 	p := store.ManagedPolicies.First(r, "name", store.IAMName(account, "policy", arn[strings.LastIndexByte(arn, '/')+1:]))
@@ -135,7 +136,7 @@ func createPolicy(c *action.Call, in *iam.CreatePolicyRequest) (*iam.CreatePolic
 	if err := limit("PoliciesPerAccount", store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", "")), maxPolicies); err != nil {
 		return nil, err
 	}
-	tags, err := withTags(nil, in.Tags)
+	tags, err := withTags(nil, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}
@@ -171,13 +172,13 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 		}
 	}
 	if ptr.Val(in.Scope) != "Local" {
-		for _, p := range readyPolicies {
+		for _, p := range awsPolicies.list() {
 			take(p)
 		}
 	}
 	// One's own come first, so the key of a page has the account before the name.
 	key := func(p *iam.Policy) string {
-		return fmt.Sprint(strings.HasPrefix(*p.Arn, "arn:aws:iam::"+everyAccount+":"), folded(*p.PolicyName))
+		return fmt.Sprint(strings.HasPrefix(*p.Arn, arn.IAM(everyAccount, "")), folded(*p.PolicyName))
 	}
 	slices.SortFunc(all, func(a, b *iam.Policy) int { return strings.Compare(key(a), key(b)) })
 	rows, truncated, next, err := page(c, "ListPolicies", in.Marker, in.MaxItems, all, key)
