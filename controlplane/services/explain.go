@@ -49,7 +49,7 @@ func Explain(env *kit.Env, v store.View, regions []string, q Question) (*iam.Exp
 }
 
 // byOthers are permissions that belong to no action of their own.
-var byOthers = []string{"iam:PassRole", "sts:TagSession"}
+var byOthers = []string{"iam:PassRole", "sts:TagSession", "sts:SetSourceIdentity"}
 
 // actionNamed returns an action as policies write it.
 func actionNamed(r *wire.Registry[*action.Call], name string) (string, error) {

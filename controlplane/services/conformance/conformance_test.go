@@ -322,6 +322,10 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
 			return err
 		}
+		// A service that acts for the caller checks that the caller's key still exists.
+		if err := store.AccessKeys.Put(tx, &model.AccessKey{ID: accessKey, Secret: secret, Account: account, User: "root"}); err != nil {
+			return err
+		}
 		for _, name := range []string{"1", "2", "3", "4"} {
 			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26, Up: true, UpChanged: tx.Now()}); err != nil {
 				return err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	gen "github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
@@ -127,6 +128,22 @@ func TestDelegatedSessions(t *testing.T) {
 				t.Errorf("%+v: %v", test, err)
 			}
 		}
+	}
+	// The cache also follows changes within one transaction.
+	err := c.update(func(call *action.Call) error {
+		for _, action := range []string{"ec2:Start*", "ec2:Stop*", "ec2:Start*"} {
+			in := &gen.PutRolePolicyRequest{RoleName: new("r"), PolicyName: new("own"), PolicyDocument: new(document(allow(action)))}
+			if _, err := c.Run(call, "iam:PutRolePolicy", in); err != nil {
+				return err
+			}
+			if err := try(call, model.Delegation{Principal: role, Passed: true}); (err == nil) != (action == "ec2:Stop*") {
+				t.Errorf("with %s: %v", action, err)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

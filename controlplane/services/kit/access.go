@@ -40,8 +40,8 @@ func PassRole(role, service, user string) wire.Resource {
 func UseKey(c *action.Call, key, via string, operations ...string) (out []wire.Resource) {
 	k := envelope.Find(c, c.Account, c.Region, key)
 	if k == nil {
- k = envelope.ByARN(c, key) // the key of a shared snapshot belongs to another account
-}
+		k = envelope.ByARN(c, key) // the key of a shared snapshot belongs to another account
+	}
 	if k == nil || k.Managed {
 		return nil
 	}

@@ -37,7 +37,8 @@ func ofCaller(c *action.Call, service string) (model.Delegation, error) {
 	who := c.Identity
 	d := model.Delegation{Service: service, From: who.From, VPC: who.VPC, Secure: who.Secure}
 	if s := who.Session; s != nil {
-		d.Principal, d.Session, d.Federated = s.Role, s.Name, s.Federated
+		d.Principal, d.Session, d.Issued = s.Role, s.Name, s.Issued
+		d.Federated, d.Provider, d.Instance = s.Federated, s.Provider, s.Instance
 		d.Policies, d.Tags, d.MFA = s.Policies, s.Tags, !s.MFA.IsZero()
 	}
 	if d.Principal == "" && who.User != "" && who.User != "root" {
@@ -78,17 +79,18 @@ func denied(format string, args ...any) error {
 //
 // A zero Delegation acts as the account's root. Rows from before schema 8 have it, and so does the operator.
 func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d model.Delegation, source string) (*action.Call, error) {
-	who := action.Identity{
-		Account: owner.Account, Region: owner.Region, User: "root", Via: d.Service,
-		From: d.From, VPC: d.VPC, Secure: d.Secure || d.Passed || d.Service == "",
+	who := action.Identity{Account: owner.Account, Region: owner.Region, User: "root", Secure: true}
+	if d.Service != "" && !d.Passed {
+		who.Via, who.From, who.VPC, who.Secure = d.Service, d.From, d.VPC, d.Secure
 	}
 	session := &action.Session{
-		Name: d.Session, Federated: d.Federated, Policies: d.Policies, Tags: d.Tags, Issued: tx.Now(), Ends: tx.Now().Add(time.Hour),
+		Name: d.Session, Issued: cmp.Or(d.Issued, tx.Now()), Ends: tx.Now().Add(time.Hour),
+		Federated: d.Federated, Provider: d.Provider, Instance: d.Instance, Policies: d.Policies, Tags: d.Tags,
 	}
 	if d.MFA {
 		session.MFA = tx.Now()
 	}
-	if d.MFA || d.Federated != "" {
+	if !d.Issued.IsZero() || d.MFA || d.Federated != "" {
 		who.Session = session
 	}
 	switch principal := store.Identities.Get(tx, d.Principal); {

@@ -15,7 +15,7 @@ import (
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	issuers := &issuer.Verifier{Reach: env.IssuerReach, Log: env.Log}
-	return kit.Service{API: sts.Service, Register: func(r *kit.Registry) { register(r, issuers) }}
+	return kit.Service{API: sts.Service, UnsetKeys: unsetKeys, Register: func(r *kit.Registry) { register(r, issuers) }}
 }
 
 func register(r *kit.Registry, issuers *issuer.Verifier) {

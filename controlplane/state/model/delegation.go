@@ -1,5 +1,7 @@
 package model
 
+import "time"
+
 // Delegation records whose permissions a service uses when it acts later on behalf of a resource, such as an alarm
 // that stops an instance. It is zero in rows that were written before schema 8.
 type Delegation struct {
@@ -12,11 +14,17 @@ type Delegation struct {
 	// Otherwise Principal is the user's own identity, and the fields after Session describe the user's request.
 	Passed bool
 
-	Session   string            // the name of a role's session
+	Session string // the name of a role's session
+
+	// Issued is when the user's temporary credentials were issued. It is zero if the user signed with an access key.
+	Issued    time.Time
 	Federated string            // the name of a federated user
+	Provider  string            // the ARN of a web identity's issuer
+	Instance  string            // the ARN of the instance whose role it was
 	Policies  []string          // session policies
 	Tags      map[string]string // session tags
 	MFA       bool
+
 	From, VPC string // the client's address, and its VPC if it was a guest
 	Secure    bool   // the request came over TLS
 }

@@ -37,7 +37,15 @@ type Edition struct{ rows tree.Tree }
 
 // Edition returns what the table has now. To keep it keeps the table's rows as they are, and no
 // other's.
-func (t *Table[R]) Edition(r Reader) Edition { return Edition{r.tree(t.slot)} }
+func (t *Table[R]) Edition(r Reader) Edition { return Edition{r.frozen(t.slot)} }
+
+// frozen returns a tree that later writes leave alone. A batch otherwise changes its own nodes in place.
+func (v View) frozen(slot int) tree.Tree {
+	if v.work != nil && v.work.edits[slot] != nil {
+		return v.work.edits[slot].Tree()
+	}
+	return v.tree(slot)
+}
 
 // List yields all rows in the order of their keys. They must not be changed. A
 // transaction may write while it goes through them: it sees those of the beginning.

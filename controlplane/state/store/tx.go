@@ -33,6 +33,7 @@ type Reader interface {
 	// that; hold adds to how many hold it.
 	tree(slot int) tree.Tree
 	hold(slot, n int)
+	frozen(slot int) tree.Tree
 	// saw notes what is read, for those who want to know.
 	saw(slot int, key string)
 	get(rowKey) any
