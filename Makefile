@@ -13,10 +13,10 @@ LDFLAGS      = -s -w -X main.version=$(VERSION)
 export CGO_ENABLED = 0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate docs dist clean console-shots
+.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate update-models docs dist clean console-shots
 
 help: ## this list
-	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-11s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 build: bin/mica ## the static binary, bin/mica
 
@@ -107,6 +107,10 @@ demo-down: ## (root) leave the host as it was before make demo
 
 generate: ## write generated code again; the tree must stay clean
 	$(GO) generate $(PACKAGES)
+
+update-models: ## take AWS's API models from a botocore release: BOTOCORE=1.43.107 (needs micromamba)
+	controlplane/api/wire/gen/models/update.py $(BOTOCORE)
+	$(MAKE) docs
 
 docs: generate ## write generated documentation again
 	MICA_UPDATE=1 $(GO) test -count=1 ./internal/archtest ./controlplane/services/conformance

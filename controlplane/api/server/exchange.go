@@ -17,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -168,6 +169,11 @@ func (c *exchange) receive() ([]byte, error) {
 // admit reads the request, checks who sent it, finds the service that it is for, and
 // throttles.
 func (c *exchange) admit(ctx context.Context) error {
+	// This comes before the signature is checked, because S3 has other rules for signatures.
+	if signs := c.claimedService(); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
+		c.w.Header().Set("Connection", "close") // the body is not read
+		return protocol.ErrAbsent(signs)
+	}
 	if c.r.Method != http.MethodGet && c.r.Method != http.MethodPost && !slices.Contains(c.guess().Methods(), c.r.Method) {
 		methods := c.guess().Methods()
 		c.w.Header().Set("Allow", strings.Join(methods, ", "))
@@ -188,7 +194,7 @@ func (c *exchange) admit(ctx context.Context) error {
 	}
 	services := c.s.registry.Signed(c.who.Service)
 	if len(services) == 0 {
-		return apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", "Credential should be scoped to a service that is here, not to %q.", c.who.Service)
+		return protocol.ErrAbsent(c.who.Service)
 	}
 	c.service, c.speaks = services[0], services[0].Spoken(c.r)
 	if c.who.IsNobody() {
@@ -328,6 +334,12 @@ func (c *exchange) fail(err error) {
 // write sends the answer and counts it.
 func (c *exchange) write(status int, code string, b []byte) {
 	h := c.w.Header()
+	if c.wantsJSON() {
+		if text, err := stsJSON(b); err == nil {
+			b = text
+			h.Set("Content-Type", "application/json")
+		}
+	}
 	h.Set("Cache-Control", "no-cache, no-store")
 	h.Set("Content-Length", strconv.Itoa(len(b)))
 	c.w.WriteHeader(status)
@@ -347,19 +359,29 @@ func newRequestID() string {
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
 
-var scopeForm = regexp.MustCompile(`/\d{8}/[^/]+/([a-z0-9-]+)/aws4_request`)
+// scopeForm matches a credential scope. That of Signature Version 4a has no region.
+var scopeForm = regexp.MustCompile(`/\d{8}(?:/[^/]+)?/([A-Za-z0-9._-]+)/aws4_request`)
 
-// guess reads the service from an unchecked credential scope, or from what else the head says,
-// so that even the refusal of a request is in the form that its client understands.
-func (c *exchange) guess() *wire.Service {
+// claimedService returns the signing name in the request's unchecked credential scope, or "".
+func (c *exchange) claimedService() string {
 	scope := c.r.Header.Get("Authorization")
 	if scope == "" {
 		scope = c.r.URL.Query().Get("X-Amz-Credential")
 	}
 	if m := scopeForm.FindStringSubmatch(scope); m != nil {
-		if of := c.s.registry.Signed(m[1]); len(of) > 0 {
+		return m[1]
+	}
+	return ""
+}
+
+// guess finds the service from the unchecked head of a request, so that even a refusal is in a form
+// that the client understands.
+func (c *exchange) guess() *wire.Service {
+	if signs := c.claimedService(); signs != "" {
+		if of := c.s.registry.Signed(signs); len(of) > 0 {
 			return of[0]
 		}
+		return protocol.Absent(signs, slices.Contains(gen.RESTXML, signs), c.r)
 	}
 	for s := range c.s.registry.Services() {
 		if s.Addressed(c.r) {

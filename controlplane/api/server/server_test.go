@@ -166,7 +166,7 @@ func TestChain(t *testing.T) {
 		{"not signed", "", importA, 401, "AuthFailure"},
 		{"not signed comes before all else", "", "Action=Nonsense&%zz", 401, "AuthFailure"},
 		{"another region", account + " mars-1 ec2", importA, 401, "AuthFailure"},
-		{"another service", account + " eu-central-1 s3", importA, 401, "AuthFailure"},
+		{"another service", account + " eu-central-1 s3", importA, 400, "UnsupportedOperation"},
 		{"no action", who, "Version=2016-11-15", 400, "MissingAction"},
 		{"an action AWS lacks", who, "Action=MakeCoffee", 400, "InvalidAction"},
 		{"an action we lack", who, "Action=CreateVpnGateway", 400, "UnsupportedOperation"},

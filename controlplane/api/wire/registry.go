@@ -209,7 +209,8 @@ func (r *Registry[C]) Route(of []*Service, m *http.Request, body []byte) (*Servi
 	if err != nil {
 		return nil, nil, err
 	}
-	return protocol.Choose(of, in), in, nil
+	service := protocol.Choose(of, in)
+	return service, in, service.CheckVersion(in.Version)
 }
 
 // Services yields the services in the order of their names.

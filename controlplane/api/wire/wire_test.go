@@ -3,6 +3,7 @@ package wire
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"strings"
 	"testing"
@@ -177,15 +178,16 @@ func TestTokens(t *testing.T) {
 
 func TestCoverage(t *testing.T) {
 	page := string(Coverage(testRegistry()))
+	ec2, sts := len(EC2.Operations), len(STS.Operations)
 	for _, row := range []string{
 		"| RebootInstances | implemented |", "| CreateKeyPair | partial: ppk |", "| CreateVpnGateway | unsupported |", "| GetCallerIdentity | implemented |",
-		"| ec2 | 1 | 1 | 630 | 632 |", "| sts | 1 | 0 | 7 | 8 |",
+		fmt.Sprintf("| ec2 | 1 | 1 | %d | %d |", ec2-2, ec2), fmt.Sprintf("| sts | 1 | 0 | %d | %d |", sts-1, sts),
 	} {
 		if strings.Count(page, row+"\n") != 1 {
 			t.Errorf("not one row %q", row)
 		}
 	}
-	if rows := strings.Count(page, "\n| "); rows != 632+8+1+2+2 { // and the heads of three tables, and two rows of sums
+	if rows := strings.Count(page, "\n| "); rows != ec2+sts+1+2+2 { // and the heads of three tables, and two rows of sums
 		t.Errorf("%d rows", rows)
 	}
 }

@@ -138,7 +138,7 @@ func oldForm(in *gen.ModifyInstanceAttributeRequest) error {
 		in.InstanceInitiatedShutdownBehavior = text
 	case "userData":
 		raw, e := userData(in.Value)
-		in.UserData, err = &gen.BlobAttributeValue{Value: raw}, e
+		in.UserData, err = &gen.SecureBlobAttributeValue{Value: raw}, e
 	case "disableApiTermination":
 		in.DisableApiTermination, err = flag()
 	case "disableApiStop":

@@ -1,4 +1,4 @@
-// Code generated from models/apis/ec2/2016-11-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ec2.txt; DO NOT EDIT.
 
 package gen
 
@@ -36,21 +36,6 @@ func (v *AcceleratorCountRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 // DecodeQuery implements query.Decodable.
 func (v *AcceleratorTotalMemoryMiB) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Min":
-			v.Min = d.Int(k, 32)
-		case "Max":
-			v.Max = d.Int(k, 32)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *AcceleratorTotalMemoryMiBRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
@@ -111,8 +96,6 @@ func (v *AllocateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NetworkBorderGroup = d.String(k)
 		case "CustomerOwnedIpv4Pool":
 			v.CustomerOwnedIpv4Pool = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -120,6 +103,10 @@ func (v *AllocateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "IpamPoolId":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -131,18 +118,8 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AutoPlacement":
-			v.AutoPlacement = d.Enum(k, valuesAutoPlacement)
-		case "AvailabilityZone":
-			v.AvailabilityZone = d.String(k)
-		case "ClientToken":
-			v.ClientToken = d.String(k)
-		case "InstanceType":
-			v.InstanceType = d.String(k)
 		case "InstanceFamily":
 			v.InstanceFamily = d.String(k)
-		case "Quantity":
-			v.Quantity = d.Int(k, 32)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -163,6 +140,20 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.AssetIds = append(v.AssetIds, *e)
 				}
 			}
+		case "AvailabilityZoneId":
+			d.Refuse(k)
+		case "CpuOptions":
+			d.Refuse(k, "false", "0")
+		case "AutoPlacement":
+			v.AutoPlacement = d.Enum(k, valuesAutoPlacement)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "Quantity":
+			v.Quantity = d.Int(k, 32)
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -175,8 +166,15 @@ func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AllowReassignment":
-			v.AllowReassignment = d.Bool(k)
+		case "Ipv4Prefix":
+			v.Ipv4Prefixes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
+				}
+			}
+		case "Ipv4PrefixCount":
+			v.Ipv4PrefixCount = d.Int(k, 32)
 		case "NetworkInterfaceId":
 			v.NetworkInterfaceId = d.String(k)
 		case "PrivateIpAddress":
@@ -188,15 +186,8 @@ func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query
 			}
 		case "SecondaryPrivateIpAddressCount":
 			v.SecondaryPrivateIpAddressCount = d.Int(k, 32)
-		case "Ipv4Prefix":
-			v.Ipv4Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
-				}
-			}
-		case "Ipv4PrefixCount":
-			v.Ipv4PrefixCount = d.Int(k, 32)
+		case "AllowReassignment":
+			v.AllowReassignment = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -215,14 +206,14 @@ func (v *AssociateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.InstanceId = d.String(k)
 		case "PublicIp":
 			v.PublicIp = d.String(k)
-		case "AllowReassociation":
-			v.AllowReassociation = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "NetworkInterfaceId":
 			v.NetworkInterfaceId = d.String(k)
 		case "PrivateIpAddress":
 			v.PrivateIpAddress = d.String(k)
+		case "AllowReassociation":
+			v.AllowReassociation = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -272,14 +263,16 @@ func (v *AssociateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "RouteTableId":
-			v.RouteTableId = d.String(k)
-		case "SubnetId":
-			v.SubnetId = d.String(k)
 		case "GatewayId":
 			v.GatewayId = d.String(k)
+		case "PublicIpv4Pool":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "RouteTableId":
+			v.RouteTableId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -292,12 +285,8 @@ func (v *AssociateVpcCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.No
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AmazonProvidedIpv6CidrBlock":
-			v.AmazonProvidedIpv6CidrBlock = d.Bool(k)
 		case "CidrBlock":
 			v.CidrBlock = d.String(k)
-		case "VpcId":
-			v.VpcId = d.String(k)
 		case "Ipv6CidrBlockNetworkBorderGroup":
 			v.Ipv6CidrBlockNetworkBorderGroup = d.String(k)
 		case "Ipv6Pool":
@@ -312,6 +301,10 @@ func (v *AssociateVpcCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.No
 			v.Ipv6IpamPoolId = d.String(k)
 		case "Ipv6NetmaskLength":
 			v.Ipv6NetmaskLength = d.Int(k, 32)
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "AmazonProvidedIpv6CidrBlock":
+			v.AmazonProvidedIpv6CidrBlock = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -343,27 +336,29 @@ func (v *AttachNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DeviceIndex":
-			v.DeviceIndex = d.Int(k, 32)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "InstanceId":
-			v.InstanceId = d.String(k)
-		case "NetworkInterfaceId":
-			v.NetworkInterfaceId = d.String(k)
 		case "NetworkCardIndex":
 			v.NetworkCardIndex = d.Int(k, 32)
 		case "EnaSrdSpecification":
 			if e := new(EnaSrdSpecification); d.Given(e, k) {
 				v.EnaSrdSpecification = e
 			}
+		case "EnaQueueCount":
+			d.Refuse(k, "false", "0")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "DeviceIndex":
+			v.DeviceIndex = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.DeviceIndex != nil, n, "DeviceIndex")
-	d.Require(v.InstanceId != nil, n, "InstanceId")
 	d.Require(v.NetworkInterfaceId != nil, n, "NetworkInterfaceId")
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.DeviceIndex != nil, n, "DeviceIndex")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -377,6 +372,8 @@ func (v *AttachVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.InstanceId = d.String(k)
 		case "VolumeId":
 			v.VolumeId = d.String(k)
+		case "EbsCardIndex":
+			d.Refuse(k, "false", "0")
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -419,17 +416,6 @@ func (v *AuthorizeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *q
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "GroupId":
-			v.GroupId = d.String(k)
-		case "IpPermissions":
-			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
-				e := new(IpPermission)
-				e.DecodeQuery(d, k)
-				v.IpPermissions = append(v.IpPermissions, e)
-			}
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -437,18 +423,29 @@ func (v *AuthorizeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *q
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
-		case "CidrIp":
-			v.CidrIp = d.String(k)
-		case "FromPort":
-			v.FromPort = d.Int(k, 32)
-		case "IpProtocol":
-			v.IpProtocol = d.String(k)
-		case "ToPort":
-			v.ToPort = d.Int(k, 32)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "GroupId":
+			v.GroupId = d.String(k)
 		case "SourceSecurityGroupName":
 			v.SourceSecurityGroupName = d.String(k)
 		case "SourceSecurityGroupOwnerId":
 			v.SourceSecurityGroupOwnerId = d.String(k)
+		case "IpProtocol":
+			v.IpProtocol = d.String(k)
+		case "FromPort":
+			v.FromPort = d.Int(k, 32)
+		case "ToPort":
+			v.ToPort = d.Int(k, 32)
+		case "CidrIp":
+			v.CidrIp = d.String(k)
+		case "IpPermissions":
+			v.IpPermissions = []*IpPermission{}
+			for _, k := range d.Items(k, "") {
+				e := new(IpPermission)
+				e.DecodeQuery(d, k)
+				v.IpPermissions = append(v.IpPermissions, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -484,8 +481,6 @@ func (v *AuthorizeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *
 			v.SourceSecurityGroupOwnerId = d.String(k)
 		case "ToPort":
 			v.ToPort = d.Int(k, 32)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -493,6 +488,8 @@ func (v *AuthorizeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -530,12 +527,14 @@ func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *BlobAttributeValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+func (v *BaselinePerformanceFactors) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Value":
-			v.Value = d.Bytes(k)
+		case "Cpu":
+			if e := new(CpuPerformanceFactor); d.Given(e, k) {
+				v.Cpu = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -547,16 +546,16 @@ func (v *BlockDeviceMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DeviceName":
-			v.DeviceName = d.String(k)
-		case "VirtualName":
-			v.VirtualName = d.String(k)
 		case "Ebs":
 			if e := new(EbsBlockDevice); d.Given(e, k) {
 				v.Ebs = e
 			}
 		case "NoDevice":
 			v.NoDevice = d.Text(k)
+		case "DeviceName":
+			v.DeviceName = d.String(k)
+		case "VirtualName":
+			v.VirtualName = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -572,6 +571,10 @@ func (v *CancelCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.CapacityReservationId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "ApplyCancellationCharges":
+			d.Refuse(k)
+		case "QuoteId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -674,7 +677,7 @@ func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *quer
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "CapacityReservationPreference":
-			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference)
+			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference, "capacity-reservations-only")
 		case "CapacityReservationTarget":
 			if e := new(CapacityReservationTarget); d.Given(e, k) {
 				v.CapacityReservationTarget = e
@@ -775,22 +778,23 @@ func (v *CopyImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ClientToken":
 			v.ClientToken = d.String(k)
+			d.Length(k, v.ClientToken, 0, 128)
 		case "Description":
 			v.Description = d.Text(k)
+			d.Length(k, v.Description, 0, 255)
 		case "Encrypted":
 			v.Encrypted = d.Bool(k)
 		case "KmsKeyId":
 			v.KmsKeyId = d.String(k)
 		case "Name":
 			v.Name = d.String(k)
+			d.Length(k, v.Name, 3, 128)
 		case "SourceImageId":
 			v.SourceImageId = d.String(k)
 		case "SourceRegion":
 			v.SourceRegion = d.String(k)
 		case "DestinationOutpostArn":
 			v.DestinationOutpostArn = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "CopyImageTags":
 			v.CopyImageTags = d.Bool(k)
 		case "TagSpecification":
@@ -800,6 +804,14 @@ func (v *CopyImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "SnapshotCopyCompletionDurationMinutes":
+			d.Refuse(k, "false", "0")
+		case "DestinationAvailabilityZone":
+			d.Refuse(k)
+		case "DestinationAvailabilityZoneId":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -837,6 +849,10 @@ func (v *CopySnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "CompletionDurationMinutes":
+			d.Refuse(k, "false", "0")
+		case "DestinationAvailabilityZone":
+			d.Refuse(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -860,6 +876,24 @@ func (v *CpuOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.AmdSevSnp = d.Enum(k, valuesAmdSevSnpSpecification)
 		case "NestedVirtualization":
 			v.NestedVirtualization = d.Enum(k, valuesNestedVirtualizationSpecification)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CpuPerformanceFactor) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ReferenceSet":
+			v.References = []*PerformanceFactorReference{}
+			for _, k := range d.Items(k, "") {
+				e := new(PerformanceFactorReference)
+				e.DecodeQuery(d, k)
+				v.References = append(v.References, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -908,6 +942,12 @@ func (v *CreateCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.OutpostArn = d.String(k)
 		case "PlacementGroupArn":
 			v.PlacementGroupArn = d.String(k)
+		case "StartDate":
+			d.Refuse(k, "false", "0")
+		case "CommitmentDuration":
+			d.Refuse(k, "false", "0")
+		case "DeliveryPreference":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -928,6 +968,8 @@ func (v *CreateDefaultSubnetRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "Ipv6Native":
 			v.Ipv6Native = d.Bool(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1018,6 +1060,8 @@ func (v *CreateFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(OnDemandOptionsRequest); d.Given(e, k) {
 				v.OnDemandOptions = e
 			}
+		case "ReservedCapacityOptions":
+			d.Refuse(k, "false", "0")
 		case "ExcessCapacityTerminationPolicy":
 			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
 		case "LaunchTemplateConfigs":
@@ -1082,7 +1126,7 @@ func (v *CreateFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 		case "ResourceType":
-			v.ResourceType = d.Enum(k, valuesFlowLogsResourceType)
+			v.ResourceType = d.Enum(k, valuesFlowLogsResourceType, "RegionalNatGateway")
 		case "TrafficType":
 			v.TrafficType = d.Enum(k, valuesTrafficType)
 		case "LogDestinationType":
@@ -1104,6 +1148,8 @@ func (v *CreateFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(DestinationOptionsRequest); d.Given(e, k) {
 				v.DestinationOptions = e
 			}
+		case "TagFieldSpecification":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -1117,29 +1163,35 @@ func (v *CreateImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "BlockDeviceMapping":
-			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
-				e := new(BlockDeviceMapping)
-				e.DecodeQuery(d, k)
-				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
-			}
-		case "Description":
-			v.Description = d.Text(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "InstanceId":
-			v.InstanceId = d.String(k)
-		case "Name":
-			v.Name = d.String(k)
-		case "NoReboot":
-			v.NoReboot = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "SnapshotLocation":
+			d.Default(k, "regional")
+		case "BootModeOverride":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "Name":
+			v.Name = d.String(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 0, 255)
+		case "NoReboot":
+			v.NoReboot = d.Bool(k)
+		case "BlockDeviceMapping":
+			v.BlockDeviceMappings = []*BlockDeviceMapping{}
+			for _, k := range d.Items(k, "") {
+				e := new(BlockDeviceMapping)
+				e.DecodeQuery(d, k)
+				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
 			}
 		default:
 			d.Unknown(k)
@@ -1177,6 +1229,8 @@ func (v *CreateInstanceConnectEndpointRequest) DecodeQuery(d *query.Decoder, n *
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "IpAddressType":
+			d.Default(k, "ipv4")
 		default:
 			d.Unknown(k)
 		}
@@ -1211,8 +1265,6 @@ func (v *CreateKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "KeyName":
 			v.KeyName = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "KeyType":
 			v.KeyType = d.Enum(k, valuesKeyType)
 		case "TagSpecification":
@@ -1224,6 +1276,8 @@ func (v *CreateKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "KeyFormat":
 			v.KeyFormat = d.Enum(k, valuesKeyFormat)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1242,7 +1296,6 @@ func (v *CreateLaunchTemplateRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.ClientToken = d.String(k)
 		case "LaunchTemplateName":
 			v.LaunchTemplateName = d.String(k)
-			d.Length(k, v.LaunchTemplateName, 3, 128)
 		case "VersionDescription":
 			v.VersionDescription = d.String(k)
 			d.Length(k, v.VersionDescription, 0, 255)
@@ -1250,6 +1303,8 @@ func (v *CreateLaunchTemplateRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			if e := new(RequestLaunchTemplateData); d.Given(e, k) {
 				v.LaunchTemplateData = e
 			}
+		case "Operator":
+			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1341,6 +1396,8 @@ func (v *CreateNatGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
+		case "AvailabilityMode":
+			d.Default(k, "zonal")
 		case "AllocationId":
 			v.AllocationId = d.String(k)
 		case "ClientToken":
@@ -1349,6 +1406,10 @@ func (v *CreateNatGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "SubnetId":
 			v.SubnetId = d.String(k)
+		case "VpcId":
+			d.Refuse(k)
+		case "AvailabilityZoneAddress":
+			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1389,39 +1450,39 @@ func (v *CreateNetworkAclEntryRequest) DecodeQuery(d *query.Decoder, n *query.No
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "CidrBlock":
-			v.CidrBlock = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "Egress":
-			v.Egress = d.Bool(k)
-		case "Icmp":
-			if e := new(IcmpTypeCode); d.Given(e, k) {
-				v.IcmpTypeCode = e
-			}
-		case "Ipv6CidrBlock":
-			v.Ipv6CidrBlock = d.String(k)
 		case "NetworkAclId":
 			v.NetworkAclId = d.String(k)
-		case "PortRange":
-			if e := new(PortRange); d.Given(e, k) {
-				v.PortRange = e
-			}
+		case "RuleNumber":
+			v.RuleNumber = d.Int(k, 32)
 		case "Protocol":
 			v.Protocol = d.String(k)
 		case "RuleAction":
 			v.RuleAction = d.Enum(k, valuesRuleAction)
-		case "RuleNumber":
-			v.RuleNumber = d.Int(k, 32)
+		case "Egress":
+			v.Egress = d.Bool(k)
+		case "CidrBlock":
+			v.CidrBlock = d.String(k)
+		case "Ipv6CidrBlock":
+			v.Ipv6CidrBlock = d.String(k)
+		case "Icmp":
+			if e := new(IcmpTypeCode); d.Given(e, k) {
+				v.IcmpTypeCode = e
+			}
+		case "PortRange":
+			if e := new(PortRange); d.Given(e, k) {
+				v.PortRange = e
+			}
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.Egress != nil, n, "Egress")
 	d.Require(v.NetworkAclId != nil, n, "NetworkAclId")
+	d.Require(v.RuleNumber != nil, n, "RuleNumber")
 	d.Require(v.Protocol != nil, n, "Protocol")
 	d.Require(v.RuleAction != nil, n, "RuleAction")
-	d.Require(v.RuleNumber != nil, n, "RuleNumber")
+	d.Require(v.Egress != nil, n, "Egress")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1429,10 +1490,6 @@ func (v *CreateNetworkAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "VpcId":
-			v.VpcId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1442,6 +1499,10 @@ func (v *CreateNetworkAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "ClientToken":
 			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "VpcId":
+			v.VpcId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1502,37 +1563,6 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Description":
-			v.Description = d.Text(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "SecurityGroupId":
-			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.Groups = append(v.Groups, *e)
-				}
-			}
-		case "Ipv6AddressCount":
-			v.Ipv6AddressCount = d.Int(k, 32)
-		case "Ipv6Addresses":
-			v.Ipv6Addresses = []*InstanceIpv6Address{}
-			for _, k := range d.Items(k, "") {
-				e := new(InstanceIpv6Address)
-				e.DecodeQuery(d, k)
-				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
-			}
-		case "PrivateIpAddress":
-			v.PrivateIpAddress = d.String(k)
-		case "PrivateIpAddresses":
-			v.PrivateIpAddresses = []*PrivateIpAddressSpecification{}
-			for _, k := range d.Items(k, "") {
-				e := new(PrivateIpAddressSpecification)
-				e.DecodeQuery(d, k)
-				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
-			}
-		case "SecondaryPrivateIpAddressCount":
-			v.SecondaryPrivateIpAddressCount = d.Int(k, 32)
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []*Ipv4PrefixSpecificationRequest{}
 			for _, k := range d.Items(k, "") {
@@ -1553,8 +1583,6 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.Ipv6PrefixCount = d.Int(k, 32)
 		case "InterfaceType":
 			v.InterfaceType = d.Enum(k, valuesNetworkInterfaceCreationType)
-		case "SubnetId":
-			v.SubnetId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1570,6 +1598,41 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			if e := new(ConnectionTrackingSpecificationRequest); d.Given(e, k) {
 				v.ConnectionTrackingSpecification = e
 			}
+		case "Operator":
+			d.Refuse(k, "false", "0")
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "PrivateIpAddress":
+			v.PrivateIpAddress = d.String(k)
+		case "SecurityGroupId":
+			v.Groups = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Groups = append(v.Groups, *e)
+				}
+			}
+		case "PrivateIpAddresses":
+			v.PrivateIpAddresses = []*PrivateIpAddressSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(PrivateIpAddressSpecification)
+				e.DecodeQuery(d, k)
+				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
+			}
+		case "SecondaryPrivateIpAddressCount":
+			v.SecondaryPrivateIpAddressCount = d.Int(k, 32)
+		case "Ipv6Addresses":
+			v.Ipv6Addresses = []*InstanceIpv6Address{}
+			for _, k := range d.Items(k, "") {
+				e := new(InstanceIpv6Address)
+				e.DecodeQuery(d, k)
+				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
+			}
+		case "Ipv6AddressCount":
+			v.Ipv6AddressCount = d.Int(k, 32)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1582,12 +1645,6 @@ func (v *CreatePlacementGroupRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "GroupName":
-			v.GroupName = d.String(k)
-		case "Strategy":
-			v.Strategy = d.Enum(k, valuesPlacementStrategy)
 		case "PartitionCount":
 			v.PartitionCount = d.Int(k, 32)
 		case "TagSpecification":
@@ -1599,6 +1656,18 @@ func (v *CreatePlacementGroupRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "SpreadLevel":
 			v.SpreadLevel = d.Enum(k, valuesSpreadLevel)
+		case "LinkedGroupId":
+			d.Refuse(k)
+		case "Operator":
+			d.Refuse(k, "false", "0")
+		case "ParentGroupId":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "GroupName":
+			v.GroupName = d.String(k)
+		case "Strategy":
+			v.Strategy = d.Enum(k, valuesPlacementStrategy, "precision-time")
 		default:
 			d.Unknown(k)
 		}
@@ -1629,6 +1698,10 @@ func (v *CreateReplaceRootVolumeTaskRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.ImageId = d.String(k)
 		case "DeleteReplacedRootVolume":
 			v.DeleteReplacedRootVolume = d.Bool(k)
+		case "VolumeInitializationRate":
+			d.Refuse(k, "false", "0")
+		case "VolumeId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1641,38 +1714,40 @@ func (v *CreateRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DestinationCidrBlock":
-			v.DestinationCidrBlock = d.String(k)
-		case "DestinationIpv6CidrBlock":
-			v.DestinationIpv6CidrBlock = d.String(k)
 		case "DestinationPrefixListId":
 			v.DestinationPrefixListId = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "VpcEndpointId":
 			v.VpcEndpointId = d.String(k)
-		case "EgressOnlyInternetGatewayId":
-			v.EgressOnlyInternetGatewayId = d.String(k)
-		case "GatewayId":
-			v.GatewayId = d.String(k)
-		case "InstanceId":
-			v.InstanceId = d.String(k)
-		case "NatGatewayId":
-			v.NatGatewayId = d.String(k)
 		case "TransitGatewayId":
 			v.TransitGatewayId = d.String(k)
 		case "LocalGatewayId":
 			v.LocalGatewayId = d.String(k)
 		case "CarrierGatewayId":
 			v.CarrierGatewayId = d.String(k)
-		case "NetworkInterfaceId":
-			v.NetworkInterfaceId = d.String(k)
-		case "RouteTableId":
-			v.RouteTableId = d.String(k)
-		case "VpcPeeringConnectionId":
-			v.VpcPeeringConnectionId = d.String(k)
 		case "CoreNetworkArn":
 			v.CoreNetworkArn = d.String(k)
+		case "OdbNetworkArn":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "RouteTableId":
+			v.RouteTableId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "GatewayId":
+			v.GatewayId = d.String(k)
+		case "DestinationIpv6CidrBlock":
+			v.DestinationIpv6CidrBlock = d.String(k)
+		case "EgressOnlyInternetGatewayId":
+			v.EgressOnlyInternetGatewayId = d.String(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "VpcPeeringConnectionId":
+			v.VpcPeeringConnectionId = d.String(k)
+		case "NatGatewayId":
+			v.NatGatewayId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1685,10 +1760,6 @@ func (v *CreateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "VpcId":
-			v.VpcId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1698,6 +1769,10 @@ func (v *CreateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "ClientToken":
 			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "VpcId":
+			v.VpcId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1751,6 +1826,8 @@ func (v *CreateSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "Location":
+			d.Default(k, "regional")
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -1784,6 +1861,8 @@ func (v *CreateSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "CopyTagsFromSource":
 			v.CopyTagsFromSource = d.Enum(k, valuesCopyTagsFromSource)
+		case "Location":
+			d.Default(k, "regional")
 		default:
 			d.Unknown(k)
 		}
@@ -1846,8 +1925,6 @@ func (v *CreateSubnetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.OutpostArn = d.String(k)
 		case "VpcId":
 			v.VpcId = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "Ipv6Native":
 			v.Ipv6Native = d.Bool(k)
 		case "Ipv4IpamPoolId":
@@ -1858,6 +1935,8 @@ func (v *CreateSubnetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Ipv6IpamPoolId = d.String(k)
 		case "Ipv6NetmaskLength":
 			v.Ipv6NetmaskLength = d.Int(k, 32)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1897,10 +1976,10 @@ func (v *CreateVolumePermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Group":
-			v.Group = d.Enum(k, valuesPermissionGroup)
 		case "UserId":
 			v.UserId = d.String(k)
+		case "Group":
+			v.Group = d.Enum(k, valuesPermissionGroup)
 		default:
 			d.Unknown(k)
 		}
@@ -1939,6 +2018,8 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "AvailabilityZone":
 			v.AvailabilityZone = d.String(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "Encrypted":
 			v.Encrypted = d.Bool(k)
 		case "Iops":
@@ -1953,8 +2034,6 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.SnapshotId = d.String(k)
 		case "VolumeType":
 			v.VolumeType = d.Enum(k, valuesVolumeType)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -1968,6 +2047,12 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Throughput = d.Int(k, 32)
 		case "ClientToken":
 			v.ClientToken = d.String(k)
+		case "VolumeInitializationRate":
+			d.Refuse(k, "false", "0")
+		case "Operator":
+			d.Refuse(k, "false", "0")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1980,14 +2065,6 @@ func (v *CreateVpcPeeringConnectionRequest) DecodeQuery(d *query.Decoder, n *que
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "PeerOwnerId":
-			v.PeerOwnerId = d.String(k)
-		case "PeerVpcId":
-			v.PeerVpcId = d.String(k)
-		case "VpcId":
-			v.VpcId = d.String(k)
 		case "PeerRegion":
 			v.PeerRegion = d.String(k)
 		case "TagSpecification":
@@ -1997,6 +2074,14 @@ func (v *CreateVpcPeeringConnectionRequest) DecodeQuery(d *query.Decoder, n *que
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "PeerVpcId":
+			v.PeerVpcId = d.String(k)
+		case "PeerOwnerId":
+			v.PeerOwnerId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2011,8 +2096,6 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "CidrBlock":
 			v.CidrBlock = d.String(k)
-		case "AmazonProvidedIpv6CidrBlock":
-			v.AmazonProvidedIpv6CidrBlock = d.Bool(k)
 		case "Ipv6Pool":
 			v.Ipv6Pool = d.String(k)
 		case "Ipv6CidrBlock":
@@ -2025,12 +2108,10 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Ipv6IpamPoolId = d.String(k)
 		case "Ipv6NetmaskLength":
 			v.Ipv6NetmaskLength = d.Int(k, 32)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "InstanceTenancy":
-			v.InstanceTenancy = d.Enum(k, valuesTenancy)
 		case "Ipv6CidrBlockNetworkBorderGroup":
 			v.Ipv6CidrBlockNetworkBorderGroup = d.String(k)
+		case "VpcEncryptionControl":
+			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -2038,6 +2119,12 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceTenancy":
+			v.InstanceTenancy = d.Enum(k, valuesTenancy)
+		case "AmazonProvidedIpv6CidrBlock":
+			v.AmazonProvidedIpv6CidrBlock = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2045,12 +2132,13 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *CreationDateCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
+func (v *CreationDateConditionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "MaximumDaysSinceCreated":
 			v.MaximumDaysSinceCreated = d.Int(k, 32)
+			d.InRange(k, v.MaximumDaysSinceCreated, 0, 2147483647)
 		default:
 			d.Unknown(k)
 		}
@@ -2280,19 +2368,19 @@ func (v *DeleteNetworkAclEntryRequest) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "Egress":
-			v.Egress = d.Bool(k)
 		case "NetworkAclId":
 			v.NetworkAclId = d.String(k)
 		case "RuleNumber":
 			v.RuleNumber = d.Int(k, 32)
+		case "Egress":
+			v.Egress = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.Egress != nil, n, "Egress")
 	d.Require(v.NetworkAclId != nil, n, "NetworkAclId")
 	d.Require(v.RuleNumber != nil, n, "RuleNumber")
+	d.Require(v.Egress != nil, n, "Egress")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2380,16 +2468,16 @@ func (v *DeleteRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DestinationCidrBlock":
-			v.DestinationCidrBlock = d.String(k)
-		case "DestinationIpv6CidrBlock":
-			v.DestinationIpv6CidrBlock = d.String(k)
 		case "DestinationPrefixListId":
 			v.DestinationPrefixListId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "RouteTableId":
 			v.RouteTableId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "DestinationIpv6CidrBlock":
+			v.DestinationIpv6CidrBlock = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2554,12 +2642,13 @@ func (v *DeleteVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *DeprecationTimeCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
+func (v *DeprecationTimeConditionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "MaximumDaysSinceDeprecated":
 			v.MaximumDaysSinceDeprecated = d.Int(k, 32)
+			d.InRange(k, v.MaximumDaysSinceDeprecated, 0, 2147483647)
 		default:
 			d.Unknown(k)
 		}
@@ -2573,10 +2662,10 @@ func (v *DeregisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ImageId":
 			v.ImageId = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "DeleteAssociatedSnapshots":
 			v.DeleteAssociatedSnapshots = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2589,6 +2678,8 @@ func (v *DescribeAccountAttributesRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		case "AttributeName":
 			v.AttributeNames = []string{}
 			for _, k := range d.Items(k, "") {
@@ -2596,8 +2687,6 @@ func (v *DescribeAccountAttributesRequest) DecodeQuery(d *query.Decoder, n *quer
 					v.AttributeNames = append(v.AttributeNames, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2636,19 +2725,21 @@ func (v *DescribeAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "PublicIp":
 			v.PublicIps = []string{}
 			for _, k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PublicIps = append(v.PublicIps, *e)
 				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
 			}
 		case "AllocationId":
 			v.AllocationIds = []string{}
@@ -2657,8 +2748,6 @@ func (v *DescribeAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 					v.AllocationIds = append(v.AllocationIds, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2670,13 +2759,6 @@ func (v *DescribeAvailabilityZonesRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "ZoneName":
 			v.ZoneNames = []string{}
 			for _, k := range d.Items(k, "") {
@@ -2695,6 +2777,13 @@ func (v *DescribeAvailabilityZonesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.AllAvailabilityZones = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -2745,6 +2834,13 @@ func (v *DescribeDhcpOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 					v.DhcpOptionsIds = append(v.DhcpOptionsIds, *e)
 				}
 			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
 			for _, k := range d.Items(k, "") {
@@ -2752,13 +2848,6 @@ func (v *DescribeDhcpOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 1000)
 		default:
 			d.Unknown(k)
 		}
@@ -2980,13 +3069,6 @@ func (v *DescribeHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filter = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filter = append(v.Filter, e)
-			}
 		case "HostId":
 			v.HostIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -2994,10 +3076,17 @@ func (v *DescribeHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.HostIds = append(v.HostIds, *e)
 				}
 			}
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "Filter":
+			v.Filter = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filter = append(v.Filter, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3065,13 +3154,6 @@ func (v *DescribeImagesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.ExecutableUsers = append(v.ExecutableUsers, *e)
 				}
 			}
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "ImageId":
 			v.ImageIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -3090,12 +3172,19 @@ func (v *DescribeImagesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.IncludeDeprecated = d.Bool(k)
 		case "IncludeDisabled":
 			v.IncludeDisabled = d.Bool(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3169,18 +3258,18 @@ func (v *DescribeInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Attribute":
-			v.Attribute = d.Enum(k, valuesInstanceAttributeName)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "InstanceId":
 			v.InstanceId = d.String(k)
+		case "Attribute":
+			v.Attribute = d.Enum(k, valuesInstanceAttributeName)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.Attribute != nil, n, "Attribute")
 	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.Attribute != nil, n, "Attribute")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -3252,13 +3341,6 @@ func (v *DescribeInstanceStatusRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "InstanceId":
 			v.InstanceIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -3270,8 +3352,17 @@ func (v *DescribeInstanceStatusRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		case "IncludeAllInstances":
 			v.IncludeAllInstances = d.Bool(k)
 		default:
@@ -3373,6 +3464,8 @@ func (v *DescribeInstanceTypesRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.InRange(k, v.MaxResults, 5, 100)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "IncludeUnsupportedInRegion":
+			v.IncludeUnsupportedInRegion = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -3384,13 +3477,6 @@ func (v *DescribeInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "InstanceId":
 			v.InstanceIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -3398,12 +3484,21 @@ func (v *DescribeInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
 			}
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -3415,13 +3510,11 @@ func (v *DescribeInternetGatewaysRequest) DecodeQuery(d *query.Decoder, n *query
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "InternetGatewayId":
@@ -3431,11 +3524,13 @@ func (v *DescribeInternetGatewaysRequest) DecodeQuery(d *query.Decoder, n *query
 					v.InternetGatewayIds = append(v.InternetGatewayIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 1000)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3447,13 +3542,6 @@ func (v *DescribeKeyPairsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "KeyName":
 			v.KeyNames = []string{}
 			for _, k := range d.Items(k, "") {
@@ -3468,10 +3556,17 @@ func (v *DescribeKeyPairsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.KeyPairIds = append(v.KeyPairIds, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "IncludePublicKey":
 			v.IncludePublicKey = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3514,6 +3609,8 @@ func (v *DescribeLaunchTemplateVersionsRequest) DecodeQuery(d *query.Decoder, n 
 			}
 		case "ResolveAlias":
 			v.ResolveAlias = d.Bool(k)
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -3553,6 +3650,8 @@ func (v *DescribeLaunchTemplatesRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 200)
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -3660,13 +3759,11 @@ func (v *DescribeNetworkAclsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "NetworkAclId":
@@ -3676,11 +3773,13 @@ func (v *DescribeNetworkAclsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 					v.NetworkAclIds = append(v.NetworkAclIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 1000)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3762,12 +3861,12 @@ func (v *DescribeNetworkInterfaceAttributeRequest) DecodeQuery(d *query.Decoder,
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Attribute":
-			v.Attribute = d.Enum(k, valuesNetworkInterfaceAttribute)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "NetworkInterfaceId":
 			v.NetworkInterfaceId = d.String(k)
+		case "Attribute":
+			v.Attribute = d.Enum(k, valuesNetworkInterfaceAttribute)
 		default:
 			d.Unknown(k)
 		}
@@ -3780,13 +3879,13 @@ func (v *DescribeNetworkInterfacesRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "NetworkInterfaceId":
@@ -3796,11 +3895,13 @@ func (v *DescribeNetworkInterfacesRequest) DecodeQuery(d *query.Decoder, n *quer
 					v.NetworkInterfaceIds = append(v.NetworkInterfaceIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 1000)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3812,12 +3913,12 @@ func (v *DescribePlacementGroupsRequest) DecodeQuery(d *query.Decoder, n *query.
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
+		case "GroupId":
+			v.GroupIds = []string{}
 			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
+				if e := d.Text(k); e != nil {
+					v.GroupIds = append(v.GroupIds, *e)
+				}
 			}
 		case "DryRun":
 			v.DryRun = d.Bool(k)
@@ -3828,12 +3929,12 @@ func (v *DescribePlacementGroupsRequest) DecodeQuery(d *query.Decoder, n *query.
 					v.GroupNames = append(v.GroupNames, *e)
 				}
 			}
-		case "GroupId":
-			v.GroupIds = []string{}
+		case "Filter":
+			v.Filters = []*Filter{}
 			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.GroupIds = append(v.GroupIds, *e)
-				}
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
 			}
 		default:
 			d.Unknown(k)
@@ -3877,13 +3978,6 @@ func (v *DescribeRegionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "RegionName":
 			v.RegionNames = []string{}
 			for _, k := range d.Items(k, "") {
@@ -3891,10 +3985,17 @@ func (v *DescribeRegionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.RegionNames = append(v.RegionNames, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "AllRegions":
 			v.AllRegions = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -3938,13 +4039,11 @@ func (v *DescribeRouteTablesRequest) DecodeQuery(d *query.Decoder, n *query.Node
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 100)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "RouteTableId":
@@ -3954,11 +4053,13 @@ func (v *DescribeRouteTablesRequest) DecodeQuery(d *query.Decoder, n *query.Node
 					v.RouteTableIds = append(v.RouteTableIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 100)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4023,13 +4124,6 @@ func (v *DescribeSecurityGroupsRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "GroupId":
 			v.GroupIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4044,13 +4138,20 @@ func (v *DescribeSecurityGroupsRequest) DecodeQuery(d *query.Decoder, n *query.N
 					v.GroupNames = append(v.GroupNames, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "NextToken":
 			v.NextToken = d.String(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4105,13 +4206,6 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
@@ -4139,6 +4233,13 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			}
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4152,13 +4253,13 @@ func (v *DescribeSpotFleetInstancesRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestId = d.String(k)
+		case "NextToken":
+			v.NextToken = d.String(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 1000)
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "SpotFleetRequestId":
-			v.SpotFleetRequestId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4173,10 +4274,6 @@ func (v *DescribeSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-		case "NextToken":
-			v.NextToken = d.String(k)
 		case "SpotFleetRequestId":
 			v.SpotFleetRequestIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4184,6 +4281,10 @@ func (v *DescribeSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *quer
 					v.SpotFleetRequestIds = append(v.SpotFleetRequestIds, *e)
 				}
 			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -4195,13 +4296,10 @@ func (v *DescribeSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *q
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "SpotInstanceRequestId":
@@ -4211,10 +4309,13 @@ func (v *DescribeSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *q
 					v.SpotInstanceRequestIds = append(v.SpotInstanceRequestIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4226,17 +4327,12 @@ func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
-		case "AvailabilityZone":
-			v.AvailabilityZone = d.String(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "StartTime":
+			v.StartTime = d.Time(k)
 		case "EndTime":
 			v.EndTime = d.Time(k)
 		case "InstanceType":
@@ -4246,10 +4342,6 @@ func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query
 					v.InstanceTypes = append(v.InstanceTypes, *e)
 				}
 			}
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-		case "NextToken":
-			v.NextToken = d.String(k)
 		case "ProductDescription":
 			v.ProductDescriptions = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4257,8 +4349,19 @@ func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query
 					v.ProductDescriptions = append(v.ProductDescriptions, *e)
 				}
 			}
-		case "StartTime":
-			v.StartTime = d.Time(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4306,13 +4409,13 @@ func (v *DescribeSubnetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.SubnetIds = append(v.SubnetIds, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "NextToken":
 			v.NextToken = d.String(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4367,13 +4470,6 @@ func (v *DescribeVolumeStatusRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
@@ -4385,8 +4481,17 @@ func (v *DescribeVolumeStatusRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
 			}
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4418,6 +4523,8 @@ func (v *DescribeVolumesModificationsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.NextToken = d.String(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4429,13 +4536,6 @@ func (v *DescribeVolumesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
 		case "VolumeId":
 			v.VolumeIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4443,12 +4543,21 @@ func (v *DescribeVolumesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
 			}
+		case "IncludeManagedResources":
+			v.IncludeManagedResources = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -4479,13 +4588,11 @@ func (v *DescribeVpcPeeringConnectionsRequest) DecodeQuery(d *query.Decoder, n *
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "VpcPeeringConnectionId":
@@ -4495,11 +4602,13 @@ func (v *DescribeVpcPeeringConnectionsRequest) DecodeQuery(d *query.Decoder, n *
 					v.VpcPeeringConnectionIds = append(v.VpcPeeringConnectionIds, *e)
 				}
 			}
-		case "NextToken":
-			v.NextToken = d.String(k)
-		case "MaxResults":
-			v.MaxResults = d.Int(k, 32)
-			d.InRange(k, v.MaxResults, 5, 1000)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -4525,13 +4634,13 @@ func (v *DescribeVpcsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.VpcIds = append(v.VpcIds, *e)
 				}
 			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "NextToken":
 			v.NextToken = d.String(k)
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4579,10 +4688,10 @@ func (v *DetachNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AttachmentId":
-			v.AttachmentId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "AttachmentId":
+			v.AttachmentId = d.String(k)
 		case "Force":
 			v.Force = d.Bool(k)
 		default:
@@ -4670,6 +4779,8 @@ func (v *DisableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *qu
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4797,10 +4908,10 @@ func (v *DisassociateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AssociationId":
-			v.AssociationId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "AssociationId":
+			v.AssociationId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4843,8 +4954,16 @@ func (v *EbsBlockDevice) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Throughput = d.Int(k, 32)
 		case "OutpostArn":
 			v.OutpostArn = d.String(k)
+		case "AvailabilityZone":
+			d.Refuse(k)
 		case "Encrypted":
 			v.Encrypted = d.Bool(k)
+		case "VolumeInitializationRate":
+			d.Refuse(k, "false", "0")
+		case "AvailabilityZoneId":
+			d.Refuse(k)
+		case "EbsCardIndex":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -4856,10 +4975,10 @@ func (v *EbsInstanceBlockDeviceSpecification) DecodeQuery(d *query.Decoder, n *q
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DeleteOnTermination":
-			v.DeleteOnTermination = d.Bool(k)
 		case "VolumeId":
 			v.VolumeId = d.String(k)
+		case "DeleteOnTermination":
+			v.DeleteOnTermination = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -4963,7 +5082,7 @@ func (v *EnableAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *qu
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "AllowedImagesSettingsState":
-			v.AllowedImagesSettingsState = d.String(k)
+			v.AllowedImagesSettingsState = d.Enum(k, valuesAllowedImagesSettingsEnabledState)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -5026,6 +5145,8 @@ func (v *EnableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *que
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -5301,12 +5422,22 @@ func (v *FleetLaunchTemplateOverridesRequest) DecodeQuery(d *query.Decoder, n *q
 			if e := new(Placement); d.Given(e, k) {
 				v.Placement = e
 			}
+		case "KeyName":
+			d.Refuse(k)
+		case "BlockDeviceMapping":
+			d.Refuse(k, "false", "0")
+		case "IamInstanceProfile":
+			d.Refuse(k, "false", "0")
+		case "MetadataOptions":
+			d.Refuse(k, "false", "0")
 		case "InstanceRequirements":
 			if e := new(InstanceRequirementsRequest); d.Given(e, k) {
 				v.InstanceRequirements = e
 			}
 		case "ImageId":
 			v.ImageId = d.String(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5343,6 +5474,8 @@ func (v *FleetLaunchTemplateSpecificationRequest) DecodeQuery(d *query.Decoder, 
 			d.Length(k, v.LaunchTemplateName, 3, 128)
 		case "Version":
 			v.Version = d.String(k)
+		case "LaunchTemplateSpecificationUserData":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5420,10 +5553,10 @@ func (v *GetConsoleOutputRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceId = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "Latest":
 			v.Latest = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5519,6 +5652,8 @@ func (v *GetInstanceTypesFromInstanceRequirementsRequest) DecodeQuery(d *query.D
 			v.MaxResults = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.String(k)
+		case "Context":
+			v.Context = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5707,10 +5842,10 @@ func (v *GroupIdentifier) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "GroupName":
-			v.GroupName = d.String(k)
 		case "GroupId":
 			v.GroupId = d.String(k)
+		case "GroupName":
+			v.GroupName = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5772,6 +5907,8 @@ func (v *ImageCriterionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.ImageProviders = append(v.ImageProviders, *e)
 				}
 			}
+		case "MarketplaceProductCode":
+			d.Refuse(k)
 		case "ImageName":
 			v.ImageNames = []string{}
 			for _, k := range d.Items(k, "") {
@@ -5780,13 +5917,15 @@ func (v *ImageCriterionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 		case "DeprecationTimeCondition":
-			if e := new(DeprecationTimeCondition); d.Given(e, k) {
+			if e := new(DeprecationTimeConditionRequest); d.Given(e, k) {
 				v.DeprecationTimeCondition = e
 			}
 		case "CreationDateCondition":
-			if e := new(CreationDateCondition); d.Given(e, k) {
+			if e := new(CreationDateConditionRequest); d.Given(e, k) {
 				v.CreationDateCondition = e
 			}
+		case "ImageWatermark":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -5896,12 +6035,6 @@ func (v *ImportKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "KeyName":
-			v.KeyName = d.String(k)
-		case "PublicKeyMaterial":
-			v.PublicKeyMaterial = d.Blob(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -5909,6 +6042,12 @@ func (v *ImportKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "KeyName":
+			v.KeyName = d.String(k)
+		case "PublicKeyMaterial":
+			v.PublicKeyMaterial = d.Blob(k)
 		default:
 			d.Unknown(k)
 		}
@@ -5966,10 +6105,10 @@ func (v *InstanceBlockDeviceMappingSpecification) DecodeQuery(d *query.Decoder, 
 			if e := new(EbsInstanceBlockDeviceSpecification); d.Given(e, k) {
 				v.Ebs = e
 			}
-		case "NoDevice":
-			v.NoDevice = d.Text(k)
 		case "VirtualName":
 			v.VirtualName = d.String(k)
+		case "NoDevice":
+			v.NoDevice = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6039,7 +6178,7 @@ func (v *InstanceMarketOptionsRequest) DecodeQuery(d *query.Decoder, n *query.No
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "MarketType":
-			v.MarketType = d.Enum(k, valuesMarketType)
+			v.MarketType = d.Enum(k, valuesMarketType, "interruptible-capacity-reservation", "on-demand")
 		case "SpotOptions":
 			if e := new(SpotMarketOptions); d.Given(e, k) {
 				v.SpotOptions = e
@@ -6149,6 +6288,8 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			if e := new(ConnectionTrackingSpecificationRequest); d.Given(e, k) {
 				v.ConnectionTrackingSpecification = e
 			}
+		case "EnaQueueCount":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -6268,6 +6409,12 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.AllowedInstanceTypes), 0, 400)
 		case "MaxSpotPriceAsPercentageOfOptimalOnDemandPrice":
 			v.MaxSpotPriceAsPercentageOfOptimalOnDemandPrice = d.Int(k, 32)
+		case "BaselinePerformanceFactors":
+			if e := new(BaselinePerformanceFactors); d.Given(e, k) {
+				v.BaselinePerformanceFactors = e
+			}
+		case "RequireEncryptionInTransit":
+			v.RequireEncryptionInTransit = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6370,9 +6517,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 				}
 			}
 		case "AcceleratorTotalMemoryMiB":
-			if e := new(AcceleratorTotalMemoryMiBRequest); d.Given(e, k) {
-				v.AcceleratorTotalMemoryMiB = e
-			}
+			d.Refuse(k, "false", "0")
 		case "NetworkBandwidthGbps":
 			if e := new(NetworkBandwidthGbpsRequest); d.Given(e, k) {
 				v.NetworkBandwidthGbps = e
@@ -6387,6 +6532,10 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Count(k, len(v.AllowedInstanceTypes), 0, 400)
 		case "MaxSpotPriceAsPercentageOfOptimalOnDemandPrice":
 			v.MaxSpotPriceAsPercentageOfOptimalOnDemandPrice = d.Int(k, 32)
+		case "BaselinePerformanceFactors":
+			d.Refuse(k, "false", "0")
+		case "RequireEncryptionInTransit":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -6423,10 +6572,19 @@ func (v *IpPermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "FromPort":
-			v.FromPort = d.Int(k, 32)
 		case "IpProtocol":
 			v.IpProtocol = d.String(k)
+		case "FromPort":
+			v.FromPort = d.Int(k, 32)
+		case "ToPort":
+			v.ToPort = d.Int(k, 32)
+		case "Groups":
+			v.UserIdGroupPairs = []*UserIdGroupPair{}
+			for _, k := range d.Items(k, "") {
+				e := new(UserIdGroupPair)
+				e.DecodeQuery(d, k)
+				v.UserIdGroupPairs = append(v.UserIdGroupPairs, e)
+			}
 		case "IpRanges":
 			v.IpRanges = []*IpRange{}
 			for _, k := range d.Items(k, "") {
@@ -6448,15 +6606,6 @@ func (v *IpPermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.PrefixListIds = append(v.PrefixListIds, e)
 			}
-		case "ToPort":
-			v.ToPort = d.Int(k, 32)
-		case "Groups":
-			v.UserIdGroupPairs = []*UserIdGroupPair{}
-			for _, k := range d.Items(k, "") {
-				e := new(UserIdGroupPair)
-				e.DecodeQuery(d, k)
-				v.UserIdGroupPairs = append(v.UserIdGroupPairs, e)
-			}
 		default:
 			d.Unknown(k)
 		}
@@ -6468,10 +6617,10 @@ func (v *IpRange) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "CidrIp":
-			v.CidrIp = d.String(k)
 		case "Description":
 			v.Description = d.Text(k)
+		case "CidrIp":
+			v.CidrIp = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6509,10 +6658,10 @@ func (v *Ipv6Range) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "CidrIpv6":
-			v.CidrIpv6 = d.String(k)
 		case "Description":
 			v.Description = d.Text(k)
+		case "CidrIpv6":
+			v.CidrIpv6 = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6524,14 +6673,14 @@ func (v *LaunchPermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Group":
-			v.Group = d.Enum(k, valuesPermissionGroup)
-		case "UserId":
-			v.UserId = d.String(k)
 		case "OrganizationArn":
 			v.OrganizationArn = d.String(k)
 		case "OrganizationalUnitArn":
 			v.OrganizationalUnitArn = d.String(k)
+		case "UserId":
+			v.UserId = d.String(k)
+		case "Group":
+			v.Group = d.Enum(k, valuesPermissionGroup)
 		default:
 			d.Unknown(k)
 		}
@@ -6590,7 +6739,7 @@ func (v *LaunchTemplateCapacityReservationSpecificationRequest) DecodeQuery(d *q
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "CapacityReservationPreference":
-			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference)
+			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference, "capacity-reservations-only")
 		case "CapacityReservationTarget":
 			if e := new(CapacityReservationTarget); d.Given(e, k) {
 				v.CapacityReservationTarget = e
@@ -6663,6 +6812,10 @@ func (v *LaunchTemplateEbsBlockDeviceRequest) DecodeQuery(d *query.Decoder, n *q
 			v.VolumeType = d.Enum(k, valuesVolumeType)
 		case "Throughput":
 			v.Throughput = d.Int(k, 32)
+		case "VolumeInitializationRate":
+			d.Refuse(k, "false", "0")
+		case "EbsCardIndex":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -6746,7 +6899,7 @@ func (v *LaunchTemplateInstanceMarketOptionsRequest) DecodeQuery(d *query.Decode
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "MarketType":
-			v.MarketType = d.Enum(k, valuesMarketType)
+			v.MarketType = d.Enum(k, valuesMarketType, "interruptible-capacity-reservation", "on-demand")
 		case "SpotOptions":
 			if e := new(LaunchTemplateSpotMarketOptionsRequest); d.Given(e, k) {
 				v.SpotOptions = e
@@ -6856,6 +7009,8 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			if e := new(ConnectionTrackingSpecificationRequest); d.Given(e, k) {
 				v.ConnectionTrackingSpecification = e
 			}
+		case "EnaQueueCount":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -6896,6 +7051,8 @@ func (v *LaunchTemplateOverrides) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(InstanceRequirements); d.Given(e, k) {
 				v.InstanceRequirements = e
 			}
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6909,6 +7066,8 @@ func (v *LaunchTemplatePlacementRequest) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "AvailabilityZone":
 			v.AvailabilityZone = d.String(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "Affinity":
 			v.Affinity = d.String(k)
 		case "GroupName":
@@ -7250,6 +7409,14 @@ func (v *ModifyCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "AdditionalInfo":
 			v.AdditionalInfo = d.String(k)
+		case "InstanceMatchCriteria":
+			d.Refuse(k)
+		case "AcceptModificationTerms":
+			d.Refuse(k, "false", "0")
+		case "StartDate":
+			d.Refuse(k, "false", "0")
+		case "QuoteId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -7310,15 +7477,6 @@ func (v *ModifyHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AutoPlacement":
-			v.AutoPlacement = d.Enum(k, valuesAutoPlacement)
-		case "HostId":
-			v.HostIds = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.HostIds = append(v.HostIds, *e)
-				}
-			}
 		case "HostRecovery":
 			v.HostRecovery = d.Enum(k, valuesHostRecovery)
 		case "InstanceType":
@@ -7327,6 +7485,15 @@ func (v *ModifyHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.InstanceFamily = d.String(k)
 		case "HostMaintenance":
 			v.HostMaintenance = d.Enum(k, valuesHostMaintenance)
+		case "HostId":
+			v.HostIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.HostIds = append(v.HostIds, *e)
+				}
+			}
+		case "AutoPlacement":
+			v.AutoPlacement = d.Enum(k, valuesAutoPlacement)
 		default:
 			d.Unknown(k)
 		}
@@ -7376,8 +7543,6 @@ func (v *ModifyImageAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "Value":
 			v.Value = d.Text(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "OrganizationArn":
 			v.OrganizationArns = []string{}
 			for _, k := range d.Items(k, "") {
@@ -7396,6 +7561,8 @@ func (v *ModifyImageAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			if e := new(AttributeValue); d.Given(e, k) {
 				v.ImdsSupport = e
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -7412,8 +7579,20 @@ func (v *ModifyInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			if e := new(AttributeBooleanValue); d.Given(e, k) {
 				v.SourceDestCheck = e
 			}
+		case "EnclaveOptions":
+			d.Refuse(k, "false", "0")
+		case "DisableApiStop":
+			if e := new(AttributeBooleanValue); d.Given(e, k) {
+				v.DisableApiStop = e
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
 		case "Attribute":
 			v.Attribute = d.Enum(k, valuesInstanceAttributeName)
+		case "Value":
+			v.Value = d.Text(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*InstanceBlockDeviceMappingSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -7424,29 +7603,6 @@ func (v *ModifyInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "DisableApiTermination":
 			if e := new(AttributeBooleanValue); d.Given(e, k) {
 				v.DisableApiTermination = e
-			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "EbsOptimized":
-			if e := new(AttributeBooleanValue); d.Given(e, k) {
-				v.EbsOptimized = e
-			}
-		case "EnaSupport":
-			if e := new(AttributeBooleanValue); d.Given(e, k) {
-				v.EnaSupport = e
-			}
-		case "GroupId":
-			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.Groups = append(v.Groups, *e)
-				}
-			}
-		case "InstanceId":
-			v.InstanceId = d.String(k)
-		case "InstanceInitiatedShutdownBehavior":
-			if e := new(AttributeValue); d.Given(e, k) {
-				v.InstanceInitiatedShutdownBehavior = e
 			}
 		case "InstanceType":
 			if e := new(AttributeValue); d.Given(e, k) {
@@ -7460,19 +7616,32 @@ func (v *ModifyInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			if e := new(AttributeValue); d.Given(e, k) {
 				v.Ramdisk = e
 			}
+		case "UserData":
+			if e := new(SecureBlobAttributeValue); d.Given(e, k) {
+				v.UserData = e
+			}
+		case "InstanceInitiatedShutdownBehavior":
+			if e := new(AttributeValue); d.Given(e, k) {
+				v.InstanceInitiatedShutdownBehavior = e
+			}
+		case "GroupId":
+			v.Groups = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Groups = append(v.Groups, *e)
+				}
+			}
+		case "EbsOptimized":
+			if e := new(AttributeBooleanValue); d.Given(e, k) {
+				v.EbsOptimized = e
+			}
 		case "SriovNetSupport":
 			if e := new(AttributeValue); d.Given(e, k) {
 				v.SriovNetSupport = e
 			}
-		case "UserData":
-			if e := new(BlobAttributeValue); d.Given(e, k) {
-				v.UserData = e
-			}
-		case "Value":
-			v.Value = d.Text(k)
-		case "DisableApiStop":
+		case "EnaSupport":
 			if e := new(AttributeBooleanValue); d.Given(e, k) {
-				v.DisableApiStop = e
+				v.EnaSupport = e
 			}
 		default:
 			d.Unknown(k)
@@ -7556,6 +7725,8 @@ func (v *ModifyInstanceMaintenanceOptionsRequest) DecodeQuery(d *query.Decoder, 
 			v.InstanceId = d.String(k)
 		case "AutoRecovery":
 			v.AutoRecovery = d.Enum(k, valuesInstanceAutoRecoveryState)
+		case "RebootMigration":
+			d.Default(k, "default")
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -7580,6 +7751,8 @@ func (v *ModifyInstanceMetadataDefaultsRequest) DecodeQuery(d *query.Decoder, n 
 			v.InstanceMetadataTags = d.Enum(k, valuesDefaultInstanceMetadataTagsState)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "HttpTokensEnforced":
+			d.Default(k, "disabled", "no-preference")
 		default:
 			d.Unknown(k)
 		}
@@ -7617,22 +7790,22 @@ func (v *ModifyInstancePlacementRequest) DecodeQuery(d *query.Decoder, n *query.
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Affinity":
-			v.Affinity = d.Enum(k, valuesAffinity)
 		case "GroupName":
 			v.GroupName = d.Text(k)
-		case "HostId":
-			v.HostId = d.String(k)
-		case "InstanceId":
-			v.InstanceId = d.String(k)
-		case "Tenancy":
-			v.Tenancy = d.Enum(k, valuesHostTenancy)
 		case "PartitionNumber":
 			v.PartitionNumber = d.Int(k, 32)
 		case "HostResourceGroupArn":
 			v.HostResourceGroupArn = d.String(k)
 		case "GroupId":
 			v.GroupId = d.String(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "Tenancy":
+			v.Tenancy = d.Enum(k, valuesHostTenancy)
+		case "Affinity":
+			v.Affinity = d.Enum(k, valuesAffinity)
+		case "HostId":
+			v.HostId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -7693,6 +7866,8 @@ func (v *ModifyManagedPrefixListRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.Count(k, len(v.RemoveEntries), 0, 100)
 		case "MaxEntries":
 			v.MaxEntries = d.Int(k, 32)
+		case "IpamPrefixListResolverSyncEnabled":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -7705,29 +7880,6 @@ func (v *ModifyNetworkInterfaceAttributeRequest) DecodeQuery(d *query.Decoder, n
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Attachment":
-			if e := new(NetworkInterfaceAttachmentChanges); d.Given(e, k) {
-				v.Attachment = e
-			}
-		case "Description":
-			if e := new(AttributeValue); d.Given(e, k) {
-				v.Description = e
-			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "SecurityGroupId":
-			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.Groups = append(v.Groups, *e)
-				}
-			}
-		case "NetworkInterfaceId":
-			v.NetworkInterfaceId = d.String(k)
-		case "SourceDestCheck":
-			if e := new(AttributeBooleanValue); d.Given(e, k) {
-				v.SourceDestCheck = e
-			}
 		case "EnaSrdSpecification":
 			if e := new(EnaSrdSpecification); d.Given(e, k) {
 				v.EnaSrdSpecification = e
@@ -7740,6 +7892,31 @@ func (v *ModifyNetworkInterfaceAttributeRequest) DecodeQuery(d *query.Decoder, n
 			}
 		case "AssociatePublicIpAddress":
 			v.AssociatePublicIpAddress = d.Bool(k)
+		case "AssociatedSubnetId":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "Description":
+			if e := new(AttributeValue); d.Given(e, k) {
+				v.Description = e
+			}
+		case "SourceDestCheck":
+			if e := new(AttributeBooleanValue); d.Given(e, k) {
+				v.SourceDestCheck = e
+			}
+		case "SecurityGroupId":
+			v.Groups = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Groups = append(v.Groups, *e)
+				}
+			}
+		case "Attachment":
+			if e := new(NetworkInterfaceAttachmentChanges); d.Given(e, k) {
+				v.Attachment = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -7854,8 +8031,6 @@ func (v *ModifySpotFleetRequestRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "ExcessCapacityTerminationPolicy":
-			v.ExcessCapacityTerminationPolicy = d.String(k)
 		case "LaunchTemplateConfig":
 			v.LaunchTemplateConfigs = []*LaunchTemplateConfig{}
 			for _, k := range d.Items(k, "") {
@@ -7863,14 +8038,16 @@ func (v *ModifySpotFleetRequestRequest) DecodeQuery(d *query.Decoder, n *query.N
 				e.DecodeQuery(d, k)
 				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
 			}
-		case "SpotFleetRequestId":
-			v.SpotFleetRequestId = d.String(k)
-		case "TargetCapacity":
-			v.TargetCapacity = d.Int(k, 32)
 		case "OnDemandTargetCapacity":
 			v.OnDemandTargetCapacity = d.Int(k, 32)
 		case "Context":
 			v.Context = d.String(k)
+		case "SpotFleetRequestId":
+			v.SpotFleetRequestId = d.String(k)
+		case "TargetCapacity":
+			v.TargetCapacity = d.Int(k, 32)
+		case "ExcessCapacityTerminationPolicy":
+			v.ExcessCapacityTerminationPolicy = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -8097,6 +8274,10 @@ func (v *NetworkInterfaceAttachmentChanges) DecodeQuery(d *query.Decoder, n *que
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
+		case "DefaultEnaQueueCount":
+			v.DefaultEnaQueueCount = d.Bool(k)
+		case "EnaQueueCount":
+			d.Refuse(k, "false", "0")
 		case "AttachmentId":
 			v.AttachmentId = d.String(k)
 		case "DeleteOnTermination":
@@ -8225,12 +8406,25 @@ func (v *PeeringConnectionOptionsRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PerformanceFactorReference) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceFamily":
+			v.InstanceFamily = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Placement) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AvailabilityZone":
-			v.AvailabilityZone = d.String(k)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		case "Affinity":
 			v.Affinity = d.String(k)
 		case "GroupName":
@@ -8247,6 +8441,8 @@ func (v *Placement) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.HostResourceGroupArn = d.String(k)
 		case "GroupId":
 			v.GroupId = d.String(k)
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -8343,25 +8539,6 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ImageLocation":
 			v.ImageLocation = d.String(k)
-		case "Architecture":
-			v.Architecture = d.Enum(k, valuesArchitectureValues)
-		case "BlockDeviceMapping":
-			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
-				e := new(BlockDeviceMapping)
-				e.DecodeQuery(d, k)
-				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
-			}
-		case "Description":
-			v.Description = d.Text(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "EnaSupport":
-			v.EnaSupport = d.Bool(k)
-		case "KernelId":
-			v.KernelId = d.String(k)
-		case "Name":
-			v.Name = d.String(k)
 		case "BillingProduct":
 			v.BillingProducts = []string{}
 			for _, k := range d.Items(k, "") {
@@ -8369,14 +8546,6 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.BillingProducts = append(v.BillingProducts, *e)
 				}
 			}
-		case "RamdiskId":
-			v.RamdiskId = d.String(k)
-		case "RootDeviceName":
-			v.RootDeviceName = d.String(k)
-		case "SriovNetSupport":
-			v.SriovNetSupport = d.String(k)
-		case "VirtualizationType":
-			v.VirtualizationType = d.String(k)
 		case "BootMode":
 			v.BootMode = d.Enum(k, valuesBootModeValues)
 		case "TpmSupport":
@@ -8393,6 +8562,33 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Name":
+			v.Name = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "Architecture":
+			v.Architecture = d.Enum(k, valuesArchitectureValues)
+		case "KernelId":
+			v.KernelId = d.String(k)
+		case "RamdiskId":
+			v.RamdiskId = d.String(k)
+		case "RootDeviceName":
+			v.RootDeviceName = d.String(k)
+		case "BlockDeviceMapping":
+			v.BlockDeviceMappings = []*BlockDeviceMapping{}
+			for _, k := range d.Items(k, "") {
+				e := new(BlockDeviceMapping)
+				e.DecodeQuery(d, k)
+				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
+			}
+		case "VirtualizationType":
+			v.VirtualizationType = d.String(k)
+		case "SriovNetSupport":
+			v.SriovNetSupport = d.String(k)
+		case "EnaSupport":
+			v.EnaSupport = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -8512,10 +8708,10 @@ func (v *ReplaceNetworkAclAssociationRequest) DecodeQuery(d *query.Decoder, n *q
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AssociationId":
-			v.AssociationId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "AssociationId":
+			v.AssociationId = d.String(k)
 		case "NetworkAclId":
 			v.NetworkAclId = d.String(k)
 		default:
@@ -8531,39 +8727,39 @@ func (v *ReplaceNetworkAclEntryRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "CidrBlock":
-			v.CidrBlock = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
-		case "Egress":
-			v.Egress = d.Bool(k)
-		case "Icmp":
-			if e := new(IcmpTypeCode); d.Given(e, k) {
-				v.IcmpTypeCode = e
-			}
-		case "Ipv6CidrBlock":
-			v.Ipv6CidrBlock = d.String(k)
 		case "NetworkAclId":
 			v.NetworkAclId = d.String(k)
-		case "PortRange":
-			if e := new(PortRange); d.Given(e, k) {
-				v.PortRange = e
-			}
+		case "RuleNumber":
+			v.RuleNumber = d.Int(k, 32)
 		case "Protocol":
 			v.Protocol = d.String(k)
 		case "RuleAction":
 			v.RuleAction = d.Enum(k, valuesRuleAction)
-		case "RuleNumber":
-			v.RuleNumber = d.Int(k, 32)
+		case "Egress":
+			v.Egress = d.Bool(k)
+		case "CidrBlock":
+			v.CidrBlock = d.String(k)
+		case "Ipv6CidrBlock":
+			v.Ipv6CidrBlock = d.String(k)
+		case "Icmp":
+			if e := new(IcmpTypeCode); d.Given(e, k) {
+				v.IcmpTypeCode = e
+			}
+		case "PortRange":
+			if e := new(PortRange); d.Given(e, k) {
+				v.PortRange = e
+			}
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.Egress != nil, n, "Egress")
 	d.Require(v.NetworkAclId != nil, n, "NetworkAclId")
+	d.Require(v.RuleNumber != nil, n, "RuleNumber")
 	d.Require(v.Protocol != nil, n, "Protocol")
 	d.Require(v.RuleAction != nil, n, "RuleAction")
-	d.Require(v.RuleNumber != nil, n, "RuleNumber")
+	d.Require(v.Egress != nil, n, "Egress")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -8571,40 +8767,42 @@ func (v *ReplaceRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DestinationCidrBlock":
-			v.DestinationCidrBlock = d.String(k)
-		case "DestinationIpv6CidrBlock":
-			v.DestinationIpv6CidrBlock = d.String(k)
 		case "DestinationPrefixListId":
 			v.DestinationPrefixListId = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "VpcEndpointId":
 			v.VpcEndpointId = d.String(k)
-		case "EgressOnlyInternetGatewayId":
-			v.EgressOnlyInternetGatewayId = d.String(k)
-		case "GatewayId":
-			v.GatewayId = d.String(k)
-		case "InstanceId":
-			v.InstanceId = d.String(k)
 		case "LocalTarget":
 			v.LocalTarget = d.Bool(k)
-		case "NatGatewayId":
-			v.NatGatewayId = d.String(k)
 		case "TransitGatewayId":
 			v.TransitGatewayId = d.String(k)
 		case "LocalGatewayId":
 			v.LocalGatewayId = d.String(k)
 		case "CarrierGatewayId":
 			v.CarrierGatewayId = d.String(k)
-		case "NetworkInterfaceId":
-			v.NetworkInterfaceId = d.String(k)
-		case "RouteTableId":
-			v.RouteTableId = d.String(k)
-		case "VpcPeeringConnectionId":
-			v.VpcPeeringConnectionId = d.String(k)
 		case "CoreNetworkArn":
 			v.CoreNetworkArn = d.String(k)
+		case "OdbNetworkArn":
+			d.Refuse(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "RouteTableId":
+			v.RouteTableId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "GatewayId":
+			v.GatewayId = d.String(k)
+		case "DestinationIpv6CidrBlock":
+			v.DestinationIpv6CidrBlock = d.String(k)
+		case "EgressOnlyInternetGatewayId":
+			v.EgressOnlyInternetGatewayId = d.String(k)
+		case "InstanceId":
+			v.InstanceId = d.String(k)
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "VpcPeeringConnectionId":
+			v.VpcPeeringConnectionId = d.String(k)
+		case "NatGatewayId":
+			v.NatGatewayId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -8617,10 +8815,10 @@ func (v *ReplaceRouteTableAssociationRequest) DecodeQuery(d *query.Decoder, n *q
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AssociationId":
-			v.AssociationId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "AssociationId":
+			v.AssociationId = d.String(k)
 		case "RouteTableId":
 			v.RouteTableId = d.String(k)
 		default:
@@ -8781,6 +8979,12 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "DisableApiStop":
 			v.DisableApiStop = d.Bool(k)
+		case "Operator":
+			d.Refuse(k, "false", "0")
+		case "NetworkPerformanceOptions":
+			d.Default(k, "default")
+		case "SecondaryInterface":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -8810,30 +9014,10 @@ func (v *RequestSpotInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "AvailabilityZoneGroup":
-			v.AvailabilityZoneGroup = d.String(k)
-		case "BlockDurationMinutes":
-			v.BlockDurationMinutes = d.Int(k, 32)
-		case "ClientToken":
-			v.ClientToken = d.String(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "InstanceCount":
-			v.InstanceCount = d.Int(k, 32)
-		case "LaunchGroup":
-			v.LaunchGroup = d.String(k)
 		case "LaunchSpecification":
 			if e := new(RequestSpotLaunchSpecification); d.Given(e, k) {
 				v.LaunchSpecification = e
 			}
-		case "SpotPrice":
-			v.SpotPrice = d.String(k)
-		case "Type":
-			v.Type = d.Enum(k, valuesSpotInstanceType)
-		case "ValidFrom":
-			v.ValidFrom = d.Time(k)
-		case "ValidUntil":
-			v.ValidUntil = d.Time(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -8843,6 +9027,26 @@ func (v *RequestSpotInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "InstanceInterruptionBehavior":
 			v.InstanceInterruptionBehavior = d.Enum(k, valuesInstanceInterruptionBehavior)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SpotPrice":
+			v.SpotPrice = d.String(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "InstanceCount":
+			v.InstanceCount = d.Int(k, 32)
+		case "Type":
+			v.Type = d.Enum(k, valuesSpotInstanceType)
+		case "ValidFrom":
+			v.ValidFrom = d.Time(k)
+		case "ValidUntil":
+			v.ValidUntil = d.Time(k)
+		case "LaunchGroup":
+			v.LaunchGroup = d.String(k)
+		case "AvailabilityZoneGroup":
+			v.AvailabilityZoneGroup = d.String(k)
+		case "BlockDurationMinutes":
+			v.BlockDurationMinutes = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -8955,18 +9159,18 @@ func (v *ResetInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.N
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "Attribute":
-			v.Attribute = d.Enum(k, valuesInstanceAttributeName)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "InstanceId":
 			v.InstanceId = d.String(k)
+		case "Attribute":
+			v.Attribute = d.Enum(k, valuesInstanceAttributeName)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.Attribute != nil, n, "Attribute")
 	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.Attribute != nil, n, "Attribute")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -9101,17 +9305,6 @@ func (v *RevokeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "GroupId":
-			v.GroupId = d.String(k)
-		case "IpPermissions":
-			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
-				e := new(IpPermission)
-				e.DecodeQuery(d, k)
-				v.IpPermissions = append(v.IpPermissions, e)
-			}
 		case "SecurityGroupRuleId":
 			v.SecurityGroupRuleIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -9119,18 +9312,29 @@ func (v *RevokeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *quer
 					v.SecurityGroupRuleIds = append(v.SecurityGroupRuleIds, *e)
 				}
 			}
-		case "CidrIp":
-			v.CidrIp = d.String(k)
-		case "FromPort":
-			v.FromPort = d.Int(k, 32)
-		case "IpProtocol":
-			v.IpProtocol = d.String(k)
-		case "ToPort":
-			v.ToPort = d.Int(k, 32)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "GroupId":
+			v.GroupId = d.String(k)
 		case "SourceSecurityGroupName":
 			v.SourceSecurityGroupName = d.String(k)
 		case "SourceSecurityGroupOwnerId":
 			v.SourceSecurityGroupOwnerId = d.String(k)
+		case "IpProtocol":
+			v.IpProtocol = d.String(k)
+		case "FromPort":
+			v.FromPort = d.Int(k, 32)
+		case "ToPort":
+			v.ToPort = d.Int(k, 32)
+		case "CidrIp":
+			v.CidrIp = d.String(k)
+		case "IpPermissions":
+			v.IpPermissions = []*IpPermission{}
+			for _, k := range d.Items(k, "") {
+				e := new(IpPermission)
+				e.DecodeQuery(d, k)
+				v.IpPermissions = append(v.IpPermissions, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -9166,8 +9370,6 @@ func (v *RevokeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *que
 			v.SourceSecurityGroupOwnerId = d.String(k)
 		case "ToPort":
 			v.ToPort = d.Int(k, 32)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
 		case "SecurityGroupRuleId":
 			v.SecurityGroupRuleIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -9175,6 +9377,8 @@ func (v *RevokeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *que
 					v.SecurityGroupRuleIds = append(v.SecurityGroupRuleIds, *e)
 				}
 			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -9256,31 +9460,6 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.SubnetId = d.String(k)
 		case "UserData":
 			v.UserData = d.String(k)
-		case "AdditionalInfo":
-			v.AdditionalInfo = d.String(k)
-		case "ClientToken":
-			v.ClientToken = d.String(k)
-		case "DisableApiTermination":
-			v.DisableApiTermination = d.Bool(k)
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		case "EbsOptimized":
-			v.EbsOptimized = d.Bool(k)
-		case "IamInstanceProfile":
-			if e := new(IamInstanceProfileSpecification); d.Given(e, k) {
-				v.IamInstanceProfile = e
-			}
-		case "InstanceInitiatedShutdownBehavior":
-			v.InstanceInitiatedShutdownBehavior = d.Enum(k, valuesShutdownBehavior)
-		case "NetworkInterface":
-			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
-			for _, k := range d.Items(k, "") {
-				e := new(InstanceNetworkInterfaceSpecification)
-				e.DecodeQuery(d, k)
-				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
-			}
-		case "PrivateIpAddress":
-			v.PrivateIpAddress = d.String(k)
 		case "ElasticGpuSpecification":
 			v.ElasticGpuSpecification = []*ElasticGpuSpecification{}
 			for _, k := range d.Items(k, "") {
@@ -9353,12 +9532,56 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DisableApiStop = d.Bool(k)
 		case "EnablePrimaryIpv6":
 			v.EnablePrimaryIpv6 = d.Bool(k)
+		case "NetworkPerformanceOptions":
+			d.Default(k, "default")
+		case "Operator":
+			d.Refuse(k, "false", "0")
+		case "SecondaryInterface":
+			d.Refuse(k, "false", "0")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "DisableApiTermination":
+			v.DisableApiTermination = d.Bool(k)
+		case "InstanceInitiatedShutdownBehavior":
+			v.InstanceInitiatedShutdownBehavior = d.Enum(k, valuesShutdownBehavior)
+		case "PrivateIpAddress":
+			v.PrivateIpAddress = d.String(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "AdditionalInfo":
+			v.AdditionalInfo = d.String(k)
+		case "NetworkInterface":
+			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(InstanceNetworkInterfaceSpecification)
+				e.DecodeQuery(d, k)
+				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
+			}
+		case "IamInstanceProfile":
+			if e := new(IamInstanceProfileSpecification); d.Given(e, k) {
+				v.IamInstanceProfile = e
+			}
+		case "EbsOptimized":
+			v.EbsOptimized = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
 	}
 	d.Require(v.MaxCount != nil, n, "MaxCount")
 	d.Require(v.MinCount != nil, n, "MinCount")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SecureBlobAttributeValue) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Value":
+			v.Value = d.Bytes(k)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -9462,13 +9685,6 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
-		case "GroupSet":
-			v.SecurityGroups = []*GroupIdentifier{}
-			for _, k := range d.Items(k, "") {
-				e := new(GroupIdentifier)
-				e.DecodeQuery(d, k)
-				v.SecurityGroups = append(v.SecurityGroups, e)
-			}
 		case "AddressingType":
 			v.AddressingType = d.String(k)
 		case "BlockDeviceMapping":
@@ -9527,6 +9743,13 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 		case "InstanceRequirements":
 			if e := new(InstanceRequirements); d.Given(e, k) {
 				v.InstanceRequirements = e
+			}
+		case "GroupSet":
+			v.SecurityGroups = []*GroupIdentifier{}
+			for _, k := range d.Items(k, "") {
+				e := new(GroupIdentifier)
+				e.DecodeQuery(d, k)
+				v.SecurityGroups = append(v.SecurityGroups, e)
 			}
 		default:
 			d.Unknown(k)
@@ -9727,6 +9950,8 @@ func (v *SpotPlacement) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.GroupName = d.String(k)
 		case "Tenancy":
 			v.Tenancy = d.Enum(k, valuesTenancy)
+		case "AvailabilityZoneId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -9777,6 +10002,8 @@ func (v *StartNetworkInsightsAnalysisRequest) DecodeQuery(d *query.Decoder, n *q
 					v.FilterInArns = append(v.FilterInArns, *e)
 				}
 			}
+		case "FilterOutArn":
+			d.Refuse(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "TagSpecification":
@@ -9810,6 +10037,8 @@ func (v *StopInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Hibernate":
 			v.Hibernate = d.Bool(k)
+		case "SkipOsShutdown":
+			d.Refuse(k, "false", "0")
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "Force":
@@ -9922,6 +10151,10 @@ func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
 			}
+		case "Force":
+			d.Refuse(k, "false", "0")
+		case "SkipOsShutdown":
+			d.Refuse(k, "false", "0")
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:
@@ -9965,6 +10198,13 @@ func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *que
 	d.Struct(n)
 	for _, k := range n.Kids() {
 		switch k.Name {
+		case "Ipv4Prefix":
+			v.Ipv4Prefixes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
+				}
+			}
 		case "NetworkInterfaceId":
 			v.NetworkInterfaceId = d.String(k)
 		case "PrivateIpAddress":
@@ -9972,13 +10212,6 @@ func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *que
 			for _, k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PrivateIpAddresses = append(v.PrivateIpAddresses, *e)
-				}
-			}
-		case "Ipv4Prefix":
-			v.Ipv4Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
 				}
 			}
 		default:
@@ -10109,18 +10342,18 @@ func (v *UserIdGroupPair) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Description":
 			v.Description = d.Text(k)
-		case "GroupId":
-			v.GroupId = d.String(k)
-		case "GroupName":
-			v.GroupName = d.String(k)
-		case "PeeringStatus":
-			v.PeeringStatus = d.String(k)
 		case "UserId":
 			v.UserId = d.String(k)
+		case "GroupName":
+			v.GroupName = d.String(k)
+		case "GroupId":
+			v.GroupId = d.String(k)
 		case "VpcId":
 			v.VpcId = d.String(k)
 		case "VpcPeeringConnectionId":
 			v.VpcPeeringConnectionId = d.String(k)
+		case "PeeringStatus":
+			v.PeeringStatus = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -10160,15 +10393,17 @@ func (v *VCpuCountRangeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 var valuesAcceleratorManufacturer = []string{"amazon-web-services", "amd", "nvidia", "xilinx", "habana"}
 
-var valuesAcceleratorName = []string{"a100", "inferentia", "k520", "k80", "m60", "radeon-pro-v520", "t4", "vu9p", "v100", "a10g", "h100", "t4g"}
+var valuesAcceleratorName = []string{"a100", "inferentia", "k520", "k80", "m60", "radeon-pro-v520", "t4", "vu9p", "v100", "a10g", "h100", "t4g", "l40s", "l4", "gaudi-hl-205", "inferentia2", "trainium", "trainium2", "u30"}
 
-var valuesAcceleratorType = []string{"gpu", "fpga", "inference"}
+var valuesAcceleratorType = []string{"gpu", "fpga", "inference", "media"}
 
 var valuesAddressAttributeName = []string{"domain-name"}
 
 var valuesAffinity = []string{"default", "host"}
 
 var valuesAllocationStrategy = []string{"lowestPrice", "diversified", "capacityOptimized", "capacityOptimizedPrioritized", "priceCapacityOptimized"}
+
+var valuesAllowedImagesSettingsEnabledState = []string{"enabled", "audit-mode"}
 
 var valuesAmdSevSnpSpecification = []string{"enabled", "disabled"}
 
@@ -10194,13 +10429,13 @@ var valuesConnectivityType = []string{"private", "public"}
 
 var valuesCopyTagsFromSource = []string{"volume"}
 
-var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services"}
+var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services", "apple"}
 
 var valuesDefaultInstanceMetadataEndpointState = []string{"disabled", "enabled", "no-preference"}
 
 var valuesDefaultInstanceMetadataTagsState = []string{"disabled", "enabled", "no-preference"}
 
-var valuesDefaultTargetCapacityType = []string{"spot", "on-demand", "capacity-block"}
+var valuesDefaultTargetCapacityType = []string{"spot", "on-demand", "capacity-block", "reserved-capacity"}
 
 var valuesDestinationFileFormat = []string{"plain-text", "parquet"}
 
@@ -10284,7 +10519,7 @@ var valuesNestedVirtualizationSpecification = []string{"enabled", "disabled"}
 
 var valuesNetworkInterfaceAttribute = []string{"description", "groupSet", "sourceDestCheck", "attachment", "associatePublicIpAddress"}
 
-var valuesNetworkInterfaceCreationType = []string{"efa", "branch", "trunk"}
+var valuesNetworkInterfaceCreationType = []string{"efa", "efa-only", "branch", "trunk"}
 
 var valuesOnDemandAllocationStrategy = []string{"lowestPrice", "prioritized"}
 
@@ -10298,7 +10533,7 @@ var valuesProtocol = []string{"tcp", "udp"}
 
 var valuesReplacementStrategy = []string{"launch", "launch-before-terminate"}
 
-var valuesResourceType = []string{"capacity-reservation", "client-vpn-endpoint", "customer-gateway", "carrier-gateway", "coip-pool", "dedicated-host", "dhcp-options", "egress-only-internet-gateway", "elastic-ip", "elastic-gpu", "export-image-task", "export-instance-task", "fleet", "fpga-image", "host-reservation", "image", "import-image-task", "import-snapshot-task", "instance", "instance-event-window", "internet-gateway", "ipam", "ipam-pool", "ipam-scope", "ipv4pool-ec2", "ipv6pool-ec2", "key-pair", "launch-template", "local-gateway", "local-gateway-route-table", "local-gateway-virtual-interface", "local-gateway-virtual-interface-group", "local-gateway-route-table-vpc-association", "local-gateway-route-table-virtual-interface-group-association", "natgateway", "network-acl", "network-interface", "network-insights-analysis", "network-insights-path", "network-insights-access-scope", "network-insights-access-scope-analysis", "placement-group", "prefix-list", "replace-root-volume-task", "reserved-instances", "route-table", "security-group", "security-group-rule", "snapshot", "spot-fleet-request", "spot-instances-request", "subnet", "subnet-cidr-reservation", "traffic-mirror-filter", "traffic-mirror-session", "traffic-mirror-target", "transit-gateway", "transit-gateway-attachment", "transit-gateway-connect-peer", "transit-gateway-multicast-domain", "transit-gateway-policy-table", "transit-gateway-route-table", "transit-gateway-route-table-announcement", "volume", "vpc", "vpc-endpoint", "vpc-endpoint-connection", "vpc-endpoint-service", "vpc-endpoint-service-permission", "vpc-peering-connection", "vpn-connection", "vpn-gateway", "vpc-flow-log", "capacity-reservation-fleet", "traffic-mirror-filter-rule", "vpc-endpoint-connection-device-type", "verified-access-instance", "verified-access-group", "verified-access-endpoint", "verified-access-policy", "verified-access-trust-provider", "vpn-connection-device-type", "vpc-block-public-access-exclusion", "ipam-resource-discovery", "ipam-resource-discovery-association", "instance-connect-endpoint", "ipam-external-resource-verification-token"}
+var valuesResourceType = []string{"capacity-reservation", "client-vpn-endpoint", "customer-gateway", "carrier-gateway", "coip-pool", "declarative-policies-report", "dedicated-host", "dhcp-options", "egress-only-internet-gateway", "elastic-ip", "elastic-gpu", "export-image-task", "export-instance-task", "fleet", "fpga-image", "host-reservation", "image", "image-usage-report", "import-image-task", "import-snapshot-task", "instance", "instance-event-window", "internet-gateway", "ipam", "ipam-pool", "ipam-scope", "ipv4pool-ec2", "ipv6pool-ec2", "key-pair", "launch-template", "local-gateway", "local-gateway-route-table", "local-gateway-virtual-interface", "local-gateway-virtual-interface-group", "local-gateway-route-table-vpc-association", "local-gateway-route-table-virtual-interface-group-association", "natgateway", "network-acl", "network-interface", "network-insights-analysis", "network-insights-path", "network-insights-access-scope", "network-insights-access-scope-analysis", "outpost-lag", "placement-group", "prefix-list", "replace-root-volume-task", "reserved-instances", "route-table", "security-group", "security-group-rule", "service-link-virtual-interface", "snapshot", "spot-fleet-request", "spot-instances-request", "subnet", "subnet-cidr-reservation", "traffic-mirror-filter", "traffic-mirror-session", "traffic-mirror-target", "transit-gateway", "transit-gateway-attachment", "transit-gateway-connect-peer", "transit-gateway-multicast-domain", "transit-gateway-policy-table", "transit-gateway-metering-policy", "transit-gateway-route-table", "transit-gateway-route-table-announcement", "volume", "vpc", "vpc-endpoint", "vpc-endpoint-connection", "vpc-endpoint-service", "vpc-endpoint-service-permission", "vpc-peering-connection", "vpn-connection", "vpn-gateway", "vpc-flow-log", "capacity-reservation-fleet", "traffic-mirror-filter-rule", "vpc-endpoint-connection-device-type", "verified-access-instance", "verified-access-group", "verified-access-endpoint", "verified-access-policy", "verified-access-trust-provider", "vpn-connection-device-type", "vpc-block-public-access-exclusion", "vpc-encryption-control", "route-server", "route-server-endpoint", "route-server-peer", "ipam-resource-discovery", "ipam-resource-discovery-association", "instance-connect-endpoint", "verified-access-endpoint-target", "ipam-external-resource-verification-token", "capacity-block", "mac-modification-task", "ipam-prefix-list-resolver", "ipam-policy", "ipam-prefix-list-resolver-target", "ipam-internet-registry-association", "secondary-interface", "secondary-network", "secondary-subnet", "capacity-manager-data-export", "vpn-concentrator", "ipam-pool-allocation", "capacity-reservation-cancellation-quote", "application-status-check", "capacity-reservation-modification-quote"}
 
 var valuesRuleAction = []string{"allow", "deny"}
 

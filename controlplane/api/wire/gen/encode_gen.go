@@ -1,4 +1,4 @@
-// Code generated from models/apis/ec2/2016-11-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ec2.txt; DO NOT EDIT.
 
 package gen
 
@@ -137,8 +137,6 @@ func (v *Address) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
-	b = xmlenc.String(b, "<publicIp>", v.PublicIp)
 	b = xmlenc.String(b, "<allocationId>", v.AllocationId)
 	b = xmlenc.String(b, "<associationId>", v.AssociationId)
 	b = xmlenc.String(b, "<domain>", v.Domain)
@@ -159,6 +157,10 @@ func (v *Address) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<customerOwnedIp>", v.CustomerOwnedIp)
 	b = xmlenc.String(b, "<customerOwnedIpv4Pool>", v.CustomerOwnedIpv4Pool)
 	b = xmlenc.String(b, "<carrierIp>", v.CarrierIp)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<serviceManaged>", v.ServiceManaged)
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<publicIp>", v.PublicIp)
 	return b
 }
 
@@ -183,7 +185,6 @@ func (v *AllocateAddressResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<publicIp>", v.PublicIp)
 	b = xmlenc.String(b, "<allocationId>", v.AllocationId)
 	b = xmlenc.String(b, "<publicIpv4Pool>", v.PublicIpv4Pool)
 	b = xmlenc.String(b, "<networkBorderGroup>", v.NetworkBorderGroup)
@@ -191,6 +192,7 @@ func (v *AllocateAddressResult) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<customerOwnedIp>", v.CustomerOwnedIp)
 	b = xmlenc.String(b, "<customerOwnedIpv4Pool>", v.CustomerOwnedIpv4Pool)
 	b = xmlenc.String(b, "<carrierIp>", v.CarrierIp)
+	b = xmlenc.String(b, "<publicIp>", v.PublicIp)
 	return b
 }
 
@@ -265,6 +267,7 @@ func (v *AnalysisLoadBalancerTarget) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<address>", v.Address)
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	if v.Instance != nil {
 		b = append(b, "<instance>"...)
 		b = v.Instance.AppendXML(b)
@@ -352,6 +355,16 @@ func (v *AnalysisSecurityGroupRule) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<prefixListId>", v.PrefixListId)
 	b = xmlenc.String(b, "<protocol>", v.Protocol)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ApplicationStatusSummary) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.Time(b, "<impairedSince>", v.ImpairedSince)
 	return b
 }
 
@@ -538,7 +551,6 @@ func (v *AvailabilityZone) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<zoneState>", v.State)
 	b = xmlenc.String(b, "<optInStatus>", v.OptInStatus)
 	if v.Messages != nil {
 		b = append(b, "<messageSet>"...)
@@ -557,6 +569,35 @@ func (v *AvailabilityZone) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<zoneType>", v.ZoneType)
 	b = xmlenc.String(b, "<parentZoneName>", v.ParentZoneName)
 	b = xmlenc.String(b, "<parentZoneId>", v.ParentZoneId)
+	b = xmlenc.String(b, "<groupLongName>", v.GroupLongName)
+	if v.Geography != nil {
+		b = append(b, "<geographySet>"...)
+		for _, e := range v.Geography {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</geographySet>"...)
+	}
+	if v.SubGeography != nil {
+		b = append(b, "<subGeographySet>"...)
+		for _, e := range v.SubGeography {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</subGeographySet>"...)
+	}
+	b = xmlenc.String(b, "<zoneState>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AvailabilityZoneGeography) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<name>", v.Name)
 	return b
 }
 
@@ -566,6 +607,15 @@ func (v *AvailabilityZoneMessage) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AvailabilityZoneSubGeography) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<name>", v.Name)
 	return b
 }
 
@@ -598,7 +648,36 @@ func (v *BaselineEbsBandwidthMbps) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *BaselinePerformanceFactors) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Cpu != nil {
+		b = append(b, "<cpu>"...)
+		b = v.Cpu.AppendXML(b)
+		b = append(b, "</cpu>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *BlockDeviceMapping) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ebs != nil {
+		b = append(b, "<ebs>"...)
+		b = v.Ebs.AppendXML(b)
+		b = append(b, "</ebs>"...)
+	}
+	b = xmlenc.String(b, "<noDevice>", v.NoDevice)
+	b = xmlenc.String(b, "<deviceName>", v.DeviceName)
+	b = xmlenc.String(b, "<virtualName>", v.VirtualName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *BlockDeviceMappingResponse) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
@@ -610,6 +689,15 @@ func (v *BlockDeviceMapping) AppendXML(b []byte) []byte {
 		b = append(b, "</ebs>"...)
 	}
 	b = xmlenc.String(b, "<noDevice>", v.NoDevice)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *BlockPublicAccessStates) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<internetGatewayBlockMode>", v.InternetGatewayBlockMode)
 	return b
 }
 
@@ -728,6 +816,25 @@ func (v *CapacityAllocation) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<allocationType>", v.AllocationType)
 	b = xmlenc.Int(b, "<count>", v.Count)
+	if v.AllocationMetadata != nil {
+		b = append(b, "<allocationMetadataList>"...)
+		for _, e := range v.AllocationMetadata {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</allocationMetadataList>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityAllocationMetadataEntry) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<key>", v.Key)
+	b = xmlenc.String(b, "<value>", v.Value)
 	return b
 }
 
@@ -776,6 +883,58 @@ func (v *CapacityReservation) AppendXML(b []byte) []byte {
 		b = append(b, "</capacityAllocationSet>"...)
 	}
 	b = xmlenc.String(b, "<reservationType>", v.ReservationType)
+	b = xmlenc.String(b, "<unusedReservationBillingOwnerId>", v.UnusedReservationBillingOwnerId)
+	if v.CommitmentInfo != nil {
+		b = append(b, "<commitmentInfo>"...)
+		b = v.CommitmentInfo.AppendXML(b)
+		b = append(b, "</commitmentInfo>"...)
+	}
+	b = xmlenc.String(b, "<deliveryPreference>", v.DeliveryPreference)
+	b = xmlenc.String(b, "<capacityBlockId>", v.CapacityBlockId)
+	b = xmlenc.Bool(b, "<interruptible>", v.Interruptible)
+	if v.InterruptibleCapacityAllocation != nil {
+		b = append(b, "<interruptibleCapacityAllocation>"...)
+		b = v.InterruptibleCapacityAllocation.AppendXML(b)
+		b = append(b, "</interruptibleCapacityAllocation>"...)
+	}
+	if v.InterruptionInfo != nil {
+		b = append(b, "<interruptionInfo>"...)
+		b = v.InterruptionInfo.AppendXML(b)
+		b = append(b, "</interruptionInfo>"...)
+	}
+	b = xmlenc.String(b, "<adjustmentStatus>", v.AdjustmentStatus)
+	if v.AdjustmentDetails != nil {
+		b = append(b, "<adjustmentDetails>"...)
+		b = v.AdjustmentDetails.AppendXML(b)
+		b = append(b, "</adjustmentDetails>"...)
+	}
+	b = xmlenc.Time(b, "<originalStartDate>", v.OriginalStartDate)
+	b = xmlenc.String(b, "<zeroSizePreference>", v.ZeroSizePreference)
+	b = xmlenc.String(b, "<launchStatus>", v.LaunchStatus)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityReservationAdjustmentDetails) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<startDate>", v.StartDate)
+	b = xmlenc.Time(b, "<endDate>", v.EndDate)
+	b = xmlenc.Time(b, "<commitmentEndDate>", v.CommitmentEndDate)
+	b = xmlenc.String(b, "<endDateType>", v.EndDateType)
+	b = xmlenc.Int(b, "<commitmentDuration>", v.CommitmentDuration)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityReservationCommitmentInfo) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<committedInstanceCount>", v.CommittedInstanceCount)
+	b = xmlenc.Time(b, "<commitmentEndDate>", v.CommitmentEndDate)
+	b = xmlenc.Int(b, "<commitmentDuration>", v.CommitmentDuration)
 	return b
 }
 
@@ -905,7 +1064,6 @@ func (v *CopySnapshotResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
 		for _, e := range v.Tags {
@@ -915,6 +1073,7 @@ func (v *CopySnapshotResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</tagSet>"...)
 	}
+	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	return b
 }
 
@@ -927,6 +1086,23 @@ func (v *CpuOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<threadsPerCore>", v.ThreadsPerCore)
 	b = xmlenc.String(b, "<amdSevSnp>", v.AmdSevSnp)
 	b = xmlenc.String(b, "<nestedVirtualization>", v.NestedVirtualization)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CpuPerformanceFactor) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.References != nil {
+		b = append(b, "<referenceSet>"...)
+		for _, e := range v.References {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</referenceSet>"...)
+	}
 	return b
 }
 
@@ -1032,6 +1208,9 @@ func (v *CreateFleetInstance) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<platform>", v.Platform)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
 	return b
 }
 
@@ -1343,8 +1522,8 @@ func (v *CreateVolumePermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<group>", v.Group)
 	b = xmlenc.String(b, "<userId>", v.UserId)
+	b = xmlenc.String(b, "<group>", v.Group)
 	return b
 }
 
@@ -1389,6 +1568,17 @@ func (v *CreditSpecification) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<cpuCredits>", v.CpuCredits)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DefaultConnectionTrackingConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<defaultTcpEstablishedTimeout>", v.DefaultTcpEstablishedTimeout)
+	b = xmlenc.Int(b, "<defaultUdpTimeout>", v.DefaultUdpTimeout)
+	b = xmlenc.Int(b, "<defaultUdpStreamTimeout>", v.DefaultUdpStreamTimeout)
 	return b
 }
 
@@ -1609,6 +1799,16 @@ func (v *DeleteNetworkInsightsPathResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteSecurityGroupResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
+	b = xmlenc.String(b, "<groupId>", v.GroupId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteSnapshotReturnCode) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1759,6 +1959,7 @@ func (v *DescribeDhcpOptionsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.DhcpOptions != nil {
 		b = append(b, "<dhcpOptionsSet>"...)
 		for _, e := range v.DhcpOptions {
@@ -1768,7 +1969,6 @@ func (v *DescribeDhcpOptionsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</dhcpOptionsSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -1858,6 +2058,7 @@ func (v *DescribeFastSnapshotRestoreSuccessItem) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<state>", v.State)
 	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
@@ -2023,6 +2224,7 @@ func (v *DescribeImagesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Images != nil {
 		b = append(b, "<imagesSet>"...)
 		for _, e := range v.Images {
@@ -2032,7 +2234,6 @@ func (v *DescribeImagesResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</imagesSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2185,6 +2386,7 @@ func (v *DescribeInstancesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Reservations != nil {
 		b = append(b, "<reservationSet>"...)
 		for _, e := range v.Reservations {
@@ -2194,7 +2396,6 @@ func (v *DescribeInstancesResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</reservationSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2557,6 +2758,7 @@ func (v *DescribeSecurityGroupsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.SecurityGroups != nil {
 		b = append(b, "<securityGroupInfo>"...)
 		for _, e := range v.SecurityGroups {
@@ -2566,7 +2768,6 @@ func (v *DescribeSecurityGroupsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</securityGroupInfo>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2574,15 +2775,6 @@ func (v *DescribeSecurityGroupsResult) AppendXML(b []byte) []byte {
 func (v *DescribeSnapshotAttributeResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
-	}
-	if v.CreateVolumePermissions != nil {
-		b = append(b, "<createVolumePermission>"...)
-		for _, e := range v.CreateVolumePermissions {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</createVolumePermission>"...)
 	}
 	if v.ProductCodes != nil {
 		b = append(b, "<productCodes>"...)
@@ -2594,6 +2786,15 @@ func (v *DescribeSnapshotAttributeResult) AppendXML(b []byte) []byte {
 		b = append(b, "</productCodes>"...)
 	}
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	if v.CreateVolumePermissions != nil {
+		b = append(b, "<createVolumePermission>"...)
+		for _, e := range v.CreateVolumePermissions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</createVolumePermission>"...)
+	}
 	return b
 }
 
@@ -2620,6 +2821,7 @@ func (v *DescribeSnapshotsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Snapshots != nil {
 		b = append(b, "<snapshotSet>"...)
 		for _, e := range v.Snapshots {
@@ -2629,7 +2831,6 @@ func (v *DescribeSnapshotsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</snapshotSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2729,6 +2930,7 @@ func (v *DescribeSubnetsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Subnets != nil {
 		b = append(b, "<subnetSet>"...)
 		for _, e := range v.Subnets {
@@ -2738,7 +2940,6 @@ func (v *DescribeSubnetsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</subnetSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2806,6 +3007,7 @@ func (v *DescribeVolumesModificationsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.VolumesModifications != nil {
 		b = append(b, "<volumeModificationSet>"...)
 		for _, e := range v.VolumesModifications {
@@ -2815,7 +3017,6 @@ func (v *DescribeVolumesModificationsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</volumeModificationSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2824,6 +3025,7 @@ func (v *DescribeVolumesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Volumes != nil {
 		b = append(b, "<volumeSet>"...)
 		for _, e := range v.Volumes {
@@ -2833,7 +3035,6 @@ func (v *DescribeVolumesResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</volumeSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2842,7 +3043,6 @@ func (v *DescribeVpcAttributeResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	if v.EnableDnsHostnames != nil {
 		b = append(b, "<enableDnsHostnames>"...)
 		b = v.EnableDnsHostnames.AppendXML(b)
@@ -2858,6 +3058,7 @@ func (v *DescribeVpcAttributeResult) AppendXML(b []byte) []byte {
 		b = v.EnableNetworkAddressUsageMetrics.AppendXML(b)
 		b = append(b, "</enableNetworkAddressUsageMetrics>"...)
 	}
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	return b
 }
 
@@ -2884,6 +3085,7 @@ func (v *DescribeVpcsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	if v.Vpcs != nil {
 		b = append(b, "<vpcSet>"...)
 		for _, e := range v.Vpcs {
@@ -2893,7 +3095,6 @@ func (v *DescribeVpcsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</vpcSet>"...)
 	}
-	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -2931,16 +3132,6 @@ func (v *DhcpOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	if v.DhcpConfigurations != nil {
-		b = append(b, "<dhcpConfigurationSet>"...)
-		for _, e := range v.DhcpConfigurations {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</dhcpConfigurationSet>"...)
-	}
-	b = xmlenc.String(b, "<dhcpOptionsId>", v.DhcpOptionsId)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
@@ -2950,6 +3141,16 @@ func (v *DhcpOptions) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<dhcpOptionsId>", v.DhcpOptionsId)
+	if v.DhcpConfigurations != nil {
+		b = append(b, "<dhcpConfigurationSet>"...)
+		for _, e := range v.DhcpConfigurations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</dhcpConfigurationSet>"...)
 	}
 	return b
 }
@@ -3031,6 +3232,7 @@ func (v *DisableFastSnapshotRestoreStateErrorItem) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	if v.Error != nil {
 		b = append(b, "<error>"...)
 		b = v.Error.AppendXML(b)
@@ -3046,6 +3248,7 @@ func (v *DisableFastSnapshotRestoreSuccessItem) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<state>", v.State)
 	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
@@ -3185,7 +3388,42 @@ func (v *EbsBlockDevice) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
 	b = xmlenc.Int(b, "<throughput>", v.Throughput)
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
+	b = xmlenc.Int(b, "<VolumeInitializationRate>", v.VolumeInitializationRate)
+	b = xmlenc.String(b, "<AvailabilityZoneId>", v.AvailabilityZoneId)
+	b = xmlenc.Int(b, "<EbsCardIndex>", v.EbsCardIndex)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EbsBlockDeviceResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
+	b = xmlenc.Bool(b, "<deleteOnTermination>", v.DeleteOnTermination)
+	b = xmlenc.Int(b, "<iops>", v.Iops)
+	b = xmlenc.Int(b, "<throughput>", v.Throughput)
+	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
+	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	b = xmlenc.Int(b, "<volumeSize>", v.VolumeSize)
+	b = xmlenc.String(b, "<volumeType>", v.VolumeType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EbsCardInfo) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<ebsCardIndex>", v.EbsCardIndex)
+	b = xmlenc.Int(b, "<baselineBandwidthInMbps>", v.BaselineBandwidthInMbps)
+	b = xmlenc.Float(b, "<baselineThroughputInMBps>", v.BaselineThroughputInMBps)
+	b = xmlenc.Int(b, "<baselineIops>", v.BaselineIops)
+	b = xmlenc.Int(b, "<maximumBandwidthInMbps>", v.MaximumBandwidthInMbps)
+	b = xmlenc.Float(b, "<maximumThroughputInMBps>", v.MaximumThroughputInMBps)
+	b = xmlenc.Int(b, "<maximumIops>", v.MaximumIops)
 	return b
 }
 
@@ -3202,6 +3440,18 @@ func (v *EbsInfo) AppendXML(b []byte) []byte {
 		b = append(b, "</ebsOptimizedInfo>"...)
 	}
 	b = xmlenc.String(b, "<nvmeSupport>", v.NvmeSupport)
+	b = xmlenc.Int(b, "<maximumEbsAttachments>", v.MaximumEbsAttachments)
+	b = xmlenc.String(b, "<attachmentLimitType>", v.AttachmentLimitType)
+	b = xmlenc.Int(b, "<maximumEbsCards>", v.MaximumEbsCards)
+	if v.EbsCards != nil {
+		b = append(b, "<ebsCardSet>"...)
+		for _, e := range v.EbsCards {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ebsCardSet>"...)
+	}
 	return b
 }
 
@@ -3216,6 +3466,12 @@ func (v *EbsInstanceBlockDevice) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
 	b = xmlenc.String(b, "<associatedResource>", v.AssociatedResource)
 	b = xmlenc.String(b, "<volumeOwnerId>", v.VolumeOwnerId)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	b = xmlenc.Int(b, "<ebsCardIndex>", v.EbsCardIndex)
 	return b
 }
 
@@ -3230,6 +3486,35 @@ func (v *EbsOptimizedInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<maximumBandwidthInMbps>", v.MaximumBandwidthInMbps)
 	b = xmlenc.Float(b, "<maximumThroughputInMBps>", v.MaximumThroughputInMBps)
 	b = xmlenc.Int(b, "<maximumIops>", v.MaximumIops)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EbsStatusDetails) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<impairedSince>", v.ImpairedSince)
+	b = xmlenc.String(b, "<name>", v.Name)
+	b = xmlenc.String(b, "<status>", v.Status)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EbsStatusSummary) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Details != nil {
+		b = append(b, "<details>"...)
+		for _, e := range v.Details {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</details>"...)
+	}
+	b = xmlenc.String(b, "<status>", v.Status)
 	return b
 }
 
@@ -3273,6 +3558,13 @@ func (v *Ec2InstanceConnectEndpoint) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</tagSet>"...)
 	}
+	b = xmlenc.String(b, "<ipAddressType>", v.IpAddressType)
+	if v.PublicDnsNames != nil {
+		b = append(b, "<publicDnsNames>"...)
+		b = v.PublicDnsNames.AppendXML(b)
+		b = append(b, "</publicDnsNames>"...)
+	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	return b
 }
 
@@ -3445,6 +3737,7 @@ func (v *EnableFastSnapshotRestoreStateErrorItem) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	if v.Error != nil {
 		b = append(b, "<error>"...)
 		b = v.Error.AppendXML(b)
@@ -3460,6 +3753,7 @@ func (v *EnableFastSnapshotRestoreSuccessItem) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<state>", v.State)
 	b = xmlenc.String(b, "<stateTransitionReason>", v.StateTransitionReason)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
@@ -3586,6 +3880,13 @@ func (v *Explanation) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<item>", e)
 		}
 		b = append(b, "</availabilityZoneSet>"...)
+	}
+	if v.AvailabilityZoneIds != nil {
+		b = append(b, "<availabilityZoneIdSet>"...)
+		for _, e := range v.AvailabilityZoneIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneIdSet>"...)
 	}
 	if v.Cidrs != nil {
 		b = append(b, "<cidrSet>"...)
@@ -4031,6 +4332,11 @@ func (v *FleetData) AppendXML(b []byte) []byte {
 		b = v.OnDemandOptions.AppendXML(b)
 		b = append(b, "</onDemandOptions>"...)
 	}
+	if v.ReservedCapacityOptions != nil {
+		b = append(b, "<reservedCapacityOptions>"...)
+		b = v.ReservedCapacityOptions.AppendXML(b)
+		b = append(b, "</reservedCapacityOptions>"...)
+	}
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
 		for _, e := range v.Tags {
@@ -4106,6 +4412,16 @@ func (v *FleetLaunchTemplateOverrides) AppendXML(b []byte) []byte {
 		b = append(b, "</instanceRequirements>"...)
 	}
 	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	if v.BlockDeviceMappings != nil {
+		b = append(b, "<blockDeviceMappingSet>"...)
+		for _, e := range v.BlockDeviceMappings {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</blockDeviceMappingSet>"...)
+	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	return b
 }
 
@@ -4175,6 +4491,15 @@ func (v *FlowLog) AppendXML(b []byte) []byte {
 		b = append(b, "<destinationOptions>"...)
 		b = v.DestinationOptions.AppendXML(b)
 		b = append(b, "</destinationOptions>"...)
+	}
+	if v.TagFieldSpecifications != nil {
+		b = append(b, "<tagFieldSpecificationSet>"...)
+		for _, e := range v.TagFieldSpecifications {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagFieldSpecificationSet>"...)
 	}
 	return b
 }
@@ -4261,6 +4586,17 @@ func (v *GetCapacityReservationUsageResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</instanceUsageSet>"...)
 	}
+	b = xmlenc.Bool(b, "<interruptible>", v.Interruptible)
+	if v.InterruptibleCapacityAllocation != nil {
+		b = append(b, "<interruptibleCapacityAllocation>"...)
+		b = v.InterruptibleCapacityAllocation.AppendXML(b)
+		b = append(b, "</interruptibleCapacityAllocation>"...)
+	}
+	if v.InterruptionInfo != nil {
+		b = append(b, "<interruptionInfo>"...)
+		b = v.InterruptionInfo.AppendXML(b)
+		b = append(b, "</interruptionInfo>"...)
+	}
 	return b
 }
 
@@ -4270,8 +4606,8 @@ func (v *GetConsoleOutputResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
-	b = xmlenc.String(b, "<output>", v.Output)
 	b = xmlenc.Time(b, "<timestamp>", v.Timestamp)
+	b = xmlenc.String(b, "<output>", v.Output)
 	return b
 }
 
@@ -4400,8 +4736,8 @@ func (v *GetPasswordDataResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
-	b = xmlenc.String(b, "<passwordData>", v.PasswordData)
 	b = xmlenc.Time(b, "<timestamp>", v.Timestamp)
+	b = xmlenc.String(b, "<passwordData>", v.PasswordData)
 	return b
 }
 
@@ -4429,6 +4765,7 @@ func (v *GetSerialConsoleAccessStatusResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Bool(b, "<serialConsoleAccessEnabled>", v.SerialConsoleAccessEnabled)
+	b = xmlenc.String(b, "<managedBy>", v.ManagedBy)
 	return b
 }
 
@@ -4438,6 +4775,7 @@ func (v *GetSnapshotBlockPublicAccessStateResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<managedBy>", v.ManagedBy)
 	return b
 }
 
@@ -4476,6 +4814,15 @@ func (v *GpuDeviceInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<name>", v.Name)
 	b = xmlenc.String(b, "<manufacturer>", v.Manufacturer)
 	b = xmlenc.Int(b, "<count>", v.Count)
+	b = xmlenc.Int(b, "<logicalGpuCount>", v.LogicalGpuCount)
+	b = xmlenc.Float(b, "<gpuPartitionSize>", v.GpuPartitionSize)
+	if v.Workloads != nil {
+		b = append(b, "<workloadSet>"...)
+		for _, e := range v.Workloads {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</workloadSet>"...)
+	}
 	if v.MemoryInfo != nil {
 		b = append(b, "<memoryInfo>"...)
 		b = v.MemoryInfo.AppendXML(b)
@@ -4516,8 +4863,8 @@ func (v *GroupIdentifier) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	b = xmlenc.String(b, "<groupId>", v.GroupId)
+	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	return b
 }
 
@@ -4579,6 +4926,20 @@ func (v *Host) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
 	b = xmlenc.String(b, "<hostMaintenance>", v.HostMaintenance)
 	b = xmlenc.String(b, "<assetId>", v.AssetId)
+	if v.CpuOptions != nil {
+		b = append(b, "<cpuOptions>"...)
+		b = v.CpuOptions.AppendXML(b)
+		b = append(b, "</cpuOptions>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *HostCpuOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<amdSevSnp>", v.AmdSevSnp)
 	return b
 }
 
@@ -4658,28 +5019,8 @@ func (v *Image) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<architecture>", v.Architecture)
-	b = xmlenc.String(b, "<creationDate>", v.CreationDate)
-	b = xmlenc.String(b, "<imageId>", v.ImageId)
-	b = xmlenc.String(b, "<imageLocation>", v.ImageLocation)
-	b = xmlenc.String(b, "<imageType>", v.ImageType)
-	b = xmlenc.Bool(b, "<isPublic>", v.Public)
-	b = xmlenc.String(b, "<kernelId>", v.KernelId)
-	b = xmlenc.String(b, "<imageOwnerId>", v.OwnerId)
-	b = xmlenc.String(b, "<platform>", v.Platform)
 	b = xmlenc.String(b, "<platformDetails>", v.PlatformDetails)
 	b = xmlenc.String(b, "<usageOperation>", v.UsageOperation)
-	if v.ProductCodes != nil {
-		b = append(b, "<productCodes>"...)
-		for _, e := range v.ProductCodes {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</productCodes>"...)
-	}
-	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
-	b = xmlenc.String(b, "<imageState>", v.State)
 	if v.BlockDeviceMappings != nil {
 		b = append(b, "<blockDeviceMapping>"...)
 		for _, e := range v.BlockDeviceMappings {
@@ -4722,33 +5063,28 @@ func (v *Image) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<imageAllowed>", v.ImageAllowed)
 	b = xmlenc.String(b, "<sourceImageId>", v.SourceImageId)
 	b = xmlenc.String(b, "<sourceImageRegion>", v.SourceImageRegion)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *ImageAttribute) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	if v.BlockDeviceMappings != nil {
-		b = append(b, "<blockDeviceMapping>"...)
-		for _, e := range v.BlockDeviceMappings {
+	b = xmlenc.Bool(b, "<freeTierEligible>", v.FreeTierEligible)
+	b = xmlenc.String(b, "<publicSsmParameterName>", v.PublicSsmParameterName)
+	if v.ImageWatermarks != nil {
+		b = append(b, "<imageWatermarkSet>"...)
+		for _, e := range v.ImageWatermarks {
 			b = append(b, "<item>"...)
 			b = e.AppendXML(b)
 			b = append(b, "</item>"...)
 		}
-		b = append(b, "</blockDeviceMapping>"...)
+		b = append(b, "</imageWatermarkSet>"...)
+	}
+	if v.InstanceTypeSpecification != nil {
+		b = append(b, "<instanceTypeSpecification>"...)
+		b = v.InstanceTypeSpecification.AppendXML(b)
+		b = append(b, "</instanceTypeSpecification>"...)
 	}
 	b = xmlenc.String(b, "<imageId>", v.ImageId)
-	if v.LaunchPermissions != nil {
-		b = append(b, "<launchPermission>"...)
-		for _, e := range v.LaunchPermissions {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</launchPermission>"...)
-	}
+	b = xmlenc.String(b, "<imageLocation>", v.ImageLocation)
+	b = xmlenc.String(b, "<imageState>", v.State)
+	b = xmlenc.String(b, "<imageOwnerId>", v.OwnerId)
+	b = xmlenc.String(b, "<creationDate>", v.CreationDate)
+	b = xmlenc.Bool(b, "<isPublic>", v.Public)
 	if v.ProductCodes != nil {
 		b = append(b, "<productCodes>"...)
 		for _, e := range v.ProductCodes {
@@ -4757,6 +5093,19 @@ func (v *ImageAttribute) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</productCodes>"...)
+	}
+	b = xmlenc.String(b, "<architecture>", v.Architecture)
+	b = xmlenc.String(b, "<imageType>", v.ImageType)
+	b = xmlenc.String(b, "<kernelId>", v.KernelId)
+	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
+	b = xmlenc.String(b, "<platform>", v.Platform)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ImageAttribute) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
 	}
 	if v.Description != nil {
 		b = append(b, "<description>"...)
@@ -4808,6 +5157,34 @@ func (v *ImageAttribute) AppendXML(b []byte) []byte {
 		b = v.DeregistrationProtection.AppendXML(b)
 		b = append(b, "</deregistrationProtection>"...)
 	}
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	if v.LaunchPermissions != nil {
+		b = append(b, "<launchPermission>"...)
+		for _, e := range v.LaunchPermissions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</launchPermission>"...)
+	}
+	if v.ProductCodes != nil {
+		b = append(b, "<productCodes>"...)
+		for _, e := range v.ProductCodes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</productCodes>"...)
+	}
+	if v.BlockDeviceMappings != nil {
+		b = append(b, "<blockDeviceMapping>"...)
+		for _, e := range v.BlockDeviceMappings {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</blockDeviceMapping>"...)
+	}
 	return b
 }
 
@@ -4822,6 +5199,13 @@ func (v *ImageCriterion) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<item>", e)
 		}
 		b = append(b, "</imageProviderSet>"...)
+	}
+	if v.MarketplaceProductCodes != nil {
+		b = append(b, "<marketplaceProductCodeSet>"...)
+		for _, e := range v.MarketplaceProductCodes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</marketplaceProductCodeSet>"...)
 	}
 	if v.ImageNames != nil {
 		b = append(b, "<imageNameSet>"...)
@@ -4840,6 +5224,15 @@ func (v *ImageCriterion) AppendXML(b []byte) []byte {
 		b = v.CreationDateCondition.AppendXML(b)
 		b = append(b, "</creationDateCondition>"...)
 	}
+	if v.ImageWatermarks != nil {
+		b = append(b, "<imageWatermarkSet>"...)
+		for _, e := range v.ImageWatermarks {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</imageWatermarkSet>"...)
+	}
 	return b
 }
 
@@ -4853,6 +5246,31 @@ func (v *ImageRecycleBinInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<description>", v.Description)
 	b = xmlenc.Time(b, "<recycleBinEnterTime>", v.RecycleBinEnterTime)
 	b = xmlenc.Time(b, "<recycleBinExitTime>", v.RecycleBinExitTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ImageWatermark) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<watermarkKey>", v.WatermarkKey)
+	b = xmlenc.String(b, "<sourceImageRegion>", v.SourceImageRegion)
+	b = xmlenc.String(b, "<sourceImageId>", v.SourceImageId)
+	b = xmlenc.Time(b, "<sourceImageCreationTime>", v.SourceImageCreationTime)
+	b = xmlenc.Time(b, "<watermarkCreationTime>", v.WatermarkCreationTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ImageWatermarkFilterResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<watermarkKey>", v.WatermarkKey)
+	b = xmlenc.String(b, "<sourceImageRegion>", v.SourceImageRegion)
+	b = xmlenc.Int(b, "<maximumDaysSinceSourceImageCreated>", v.MaximumDaysSinceSourceImageCreated)
+	b = xmlenc.Int(b, "<maximumDaysSinceWatermarkCreated>", v.MaximumDaysSinceWatermarkCreated)
 	return b
 }
 
@@ -5089,46 +5507,6 @@ func (v *Instance) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.Int(b, "<amiLaunchIndex>", v.AmiLaunchIndex)
-	b = xmlenc.String(b, "<imageId>", v.ImageId)
-	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
-	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
-	b = xmlenc.String(b, "<kernelId>", v.KernelId)
-	b = xmlenc.String(b, "<keyName>", v.KeyName)
-	b = xmlenc.Time(b, "<launchTime>", v.LaunchTime)
-	if v.Monitoring != nil {
-		b = append(b, "<monitoring>"...)
-		b = v.Monitoring.AppendXML(b)
-		b = append(b, "</monitoring>"...)
-	}
-	if v.Placement != nil {
-		b = append(b, "<placement>"...)
-		b = v.Placement.AppendXML(b)
-		b = append(b, "</placement>"...)
-	}
-	b = xmlenc.String(b, "<platform>", v.Platform)
-	b = xmlenc.String(b, "<privateDnsName>", v.PrivateDnsName)
-	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
-	if v.ProductCodes != nil {
-		b = append(b, "<productCodes>"...)
-		for _, e := range v.ProductCodes {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</productCodes>"...)
-	}
-	b = xmlenc.String(b, "<dnsName>", v.PublicDnsName)
-	b = xmlenc.String(b, "<ipAddress>", v.PublicIpAddress)
-	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
-	if v.State != nil {
-		b = append(b, "<instanceState>"...)
-		b = v.State.AppendXML(b)
-		b = append(b, "</instanceState>"...)
-	}
-	b = xmlenc.String(b, "<reason>", v.StateTransitionReason)
-	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
-	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	b = xmlenc.String(b, "<architecture>", v.Architecture)
 	if v.BlockDeviceMappings != nil {
 		b = append(b, "<blockDeviceMapping>"...)
@@ -5211,6 +5589,7 @@ func (v *Instance) AppendXML(b []byte) []byte {
 		b = v.CpuOptions.AppendXML(b)
 		b = append(b, "</cpuOptions>"...)
 	}
+	b = xmlenc.String(b, "<capacityBlockId>", v.CapacityBlockId)
 	b = xmlenc.String(b, "<capacityReservationId>", v.CapacityReservationId)
 	if v.CapacityReservationSpecification != nil {
 		b = append(b, "<capacityReservationSpecification>"...)
@@ -5258,6 +5637,65 @@ func (v *Instance) AppendXML(b []byte) []byte {
 		b = append(b, "</maintenanceOptions>"...)
 	}
 	b = xmlenc.String(b, "<currentInstanceBootMode>", v.CurrentInstanceBootMode)
+	if v.NetworkPerformanceOptions != nil {
+		b = append(b, "<networkPerformanceOptions>"...)
+		b = v.NetworkPerformanceOptions.AppendXML(b)
+		b = append(b, "</networkPerformanceOptions>"...)
+	}
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	if v.SecondaryInterfaces != nil {
+		b = append(b, "<secondaryInterfaceSet>"...)
+		for _, e := range v.SecondaryInterfaces {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</secondaryInterfaceSet>"...)
+	}
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	if v.State != nil {
+		b = append(b, "<instanceState>"...)
+		b = v.State.AppendXML(b)
+		b = append(b, "</instanceState>"...)
+	}
+	b = xmlenc.String(b, "<privateDnsName>", v.PrivateDnsName)
+	b = xmlenc.String(b, "<dnsName>", v.PublicDnsName)
+	b = xmlenc.String(b, "<reason>", v.StateTransitionReason)
+	b = xmlenc.String(b, "<keyName>", v.KeyName)
+	b = xmlenc.Int(b, "<amiLaunchIndex>", v.AmiLaunchIndex)
+	if v.ProductCodes != nil {
+		b = append(b, "<productCodes>"...)
+		for _, e := range v.ProductCodes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</productCodes>"...)
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.Time(b, "<launchTime>", v.LaunchTime)
+	if v.Placement != nil {
+		b = append(b, "<placement>"...)
+		b = v.Placement.AppendXML(b)
+		b = append(b, "</placement>"...)
+	}
+	b = xmlenc.String(b, "<kernelId>", v.KernelId)
+	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
+	b = xmlenc.String(b, "<platform>", v.Platform)
+	if v.Monitoring != nil {
+		b = append(b, "<monitoring>"...)
+		b = v.Monitoring.AppendXML(b)
+		b = append(b, "</monitoring>"...)
+	}
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
+	b = xmlenc.String(b, "<ipAddress>", v.PublicIpAddress)
 	return b
 }
 
@@ -5288,15 +5726,6 @@ func (v *InstanceAttachmentEnaSrdUdpSpecification) AppendXML(b []byte) []byte {
 func (v *InstanceAttribute) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
-	}
-	if v.Groups != nil {
-		b = append(b, "<groupSet>"...)
-		for _, e := range v.Groups {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</groupSet>"...)
 	}
 	if v.BlockDeviceMappings != nil {
 		b = append(b, "<blockDeviceMapping>"...)
@@ -5382,6 +5811,15 @@ func (v *InstanceAttribute) AppendXML(b []byte) []byte {
 		b = v.DisableApiStop.AppendXML(b)
 		b = append(b, "</disableApiStop>"...)
 	}
+	if v.Groups != nil {
+		b = append(b, "<groupSet>"...)
+		for _, e := range v.Groups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groupSet>"...)
+	}
 	return b
 }
 
@@ -5407,6 +5845,34 @@ func (v *InstanceCapacity) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<availableCapacity>", v.AvailableCapacity)
 	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
 	b = xmlenc.Int(b, "<totalCapacity>", v.TotalCapacity)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceConnectEndpointDnsNames) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<dnsName>", v.DnsName)
+	b = xmlenc.String(b, "<fipsDnsName>", v.FipsDnsName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceConnectEndpointPublicDnsNames) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ipv4 != nil {
+		b = append(b, "<ipv4>"...)
+		b = v.Ipv4.AppendXML(b)
+		b = append(b, "</ipv4>"...)
+	}
+	if v.Dualstack != nil {
+		b = append(b, "<dualstack>"...)
+		b = v.Dualstack.AppendXML(b)
+		b = append(b, "</dualstack>"...)
+	}
 	return b
 }
 
@@ -5454,6 +5920,7 @@ func (v *InstanceMaintenanceOptions) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<autoRecovery>", v.AutoRecovery)
+	b = xmlenc.String(b, "<rebootMigration>", v.RebootMigration)
 	return b
 }
 
@@ -5466,6 +5933,9 @@ func (v *InstanceMetadataDefaultsResponse) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<httpPutResponseHopLimit>", v.HttpPutResponseHopLimit)
 	b = xmlenc.String(b, "<httpEndpoint>", v.HttpEndpoint)
 	b = xmlenc.String(b, "<instanceMetadataTags>", v.InstanceMetadataTags)
+	b = xmlenc.String(b, "<managedBy>", v.ManagedBy)
+	b = xmlenc.String(b, "<managedExceptionMessage>", v.ManagedExceptionMessage)
+	b = xmlenc.String(b, "<httpTokensEnforced>", v.HttpTokensEnforced)
 	return b
 }
 
@@ -5573,6 +6043,11 @@ func (v *InstanceNetworkInterface) AppendXML(b []byte) []byte {
 		b = v.ConnectionTrackingConfiguration.AppendXML(b)
 		b = append(b, "</connectionTrackingConfiguration>"...)
 	}
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
 	return b
 }
 
@@ -5605,6 +6080,7 @@ func (v *InstanceNetworkInterfaceAttachment) AppendXML(b []byte) []byte {
 		b = v.EnaSrdSpecification.AppendXML(b)
 		b = append(b, "</enaSrdSpecification>"...)
 	}
+	b = xmlenc.Int(b, "<enaQueueCount>", v.EnaQueueCount)
 	return b
 }
 
@@ -5681,6 +6157,16 @@ func (v *InstanceNetworkInterfaceSpecification) AppendXML(b []byte) []byte {
 		b = v.ConnectionTrackingSpecification.AppendXML(b)
 		b = append(b, "</ConnectionTrackingSpecification>"...)
 	}
+	b = xmlenc.Int(b, "<EnaQueueCount>", v.EnaQueueCount)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceNetworkPerformanceOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<bandwidthWeighting>", v.BandwidthWeighting)
 	return b
 }
 
@@ -5813,6 +6299,65 @@ func (v *InstanceRequirements) AppendXML(b []byte) []byte {
 		b = append(b, "</allowedInstanceTypeSet>"...)
 	}
 	b = xmlenc.Int(b, "<maxSpotPriceAsPercentageOfOptimalOnDemandPrice>", v.MaxSpotPriceAsPercentageOfOptimalOnDemandPrice)
+	if v.BaselinePerformanceFactors != nil {
+		b = append(b, "<baselinePerformanceFactors>"...)
+		b = v.BaselinePerformanceFactors.AppendXML(b)
+		b = append(b, "</baselinePerformanceFactors>"...)
+	}
+	b = xmlenc.Bool(b, "<requireEncryptionInTransit>", v.RequireEncryptionInTransit)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceSecondaryInterface) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Attachment != nil {
+		b = append(b, "<attachment>"...)
+		b = v.Attachment.AppendXML(b)
+		b = append(b, "</attachment>"...)
+	}
+	b = xmlenc.String(b, "<macAddress>", v.MacAddress)
+	b = xmlenc.String(b, "<secondaryInterfaceId>", v.SecondaryInterfaceId)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	if v.PrivateIpAddresses != nil {
+		b = append(b, "<privateIpAddressSet>"...)
+		for _, e := range v.PrivateIpAddresses {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</privateIpAddressSet>"...)
+	}
+	b = xmlenc.Bool(b, "<sourceDestCheck>", v.SourceDestCheck)
+	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.String(b, "<secondarySubnetId>", v.SecondarySubnetId)
+	b = xmlenc.String(b, "<secondaryNetworkId>", v.SecondaryNetworkId)
+	b = xmlenc.String(b, "<interfaceType>", v.InterfaceType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceSecondaryInterfaceAttachment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<attachTime>", v.AttachTime)
+	b = xmlenc.String(b, "<attachmentId>", v.AttachmentId)
+	b = xmlenc.Bool(b, "<deleteOnTermination>", v.DeleteOnTermination)
+	b = xmlenc.Int(b, "<deviceIndex>", v.DeviceIndex)
+	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.Int(b, "<networkCardIndex>", v.NetworkCardIndex)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceSecondaryInterfacePrivateIpAddress) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
 	return b
 }
 
@@ -5831,12 +6376,12 @@ func (v *InstanceStateChange) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
 	if v.CurrentState != nil {
 		b = append(b, "<currentState>"...)
 		b = v.CurrentState.AppendXML(b)
 		b = append(b, "</currentState>"...)
 	}
-	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
 	if v.PreviousState != nil {
 		b = append(b, "<previousState>"...)
 		b = v.PreviousState.AppendXML(b)
@@ -5851,7 +6396,13 @@ func (v *InstanceStatus) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
 	if v.Events != nil {
 		b = append(b, "<eventsSet>"...)
 		for _, e := range v.Events {
@@ -5876,6 +6427,16 @@ func (v *InstanceStatus) AppendXML(b []byte) []byte {
 		b = append(b, "<systemStatus>"...)
 		b = v.SystemStatus.AppendXML(b)
 		b = append(b, "</systemStatus>"...)
+	}
+	if v.AttachedEbsStatus != nil {
+		b = append(b, "<attachedEbsStatus>"...)
+		b = v.AttachedEbsStatus.AppendXML(b)
+		b = append(b, "</attachedEbsStatus>"...)
+	}
+	if v.ApplicationStatus != nil {
+		b = append(b, "<applicationStatus>"...)
+		b = v.ApplicationStatus.AppendXML(b)
+		b = append(b, "</applicationStatus>"...)
 	}
 	return b
 }
@@ -5960,6 +6521,7 @@ func (v *InstanceTopology) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	b = xmlenc.String(b, "<zoneId>", v.ZoneId)
+	b = xmlenc.String(b, "<capacityBlockId>", v.CapacityBlockId)
 	return b
 }
 
@@ -6074,11 +6636,22 @@ func (v *InstanceTypeInfo) AppendXML(b []byte) []byte {
 		b = append(b, "</neuronInfo>"...)
 	}
 	b = xmlenc.String(b, "<phcSupport>", v.PhcSupport)
+	b = xmlenc.String(b, "<rebootMigrationSupport>", v.RebootMigrationSupport)
+	b = xmlenc.Bool(b, "<supportedInRegion>", v.SupportedInRegion)
 	return b
 }
 
 // AppendXML implements xmlenc.Appender.
 func (v *InstanceTypeInfoFromInstanceRequirements) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceTypeItem) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
@@ -6094,6 +6667,32 @@ func (v *InstanceTypeOffering) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<locationType>", v.LocationType)
 	b = xmlenc.String(b, "<location>", v.Location)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceTypeSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SupportedInstanceTypes != nil {
+		b = append(b, "<supportedInstanceTypeSet>"...)
+		for _, e := range v.SupportedInstanceTypes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</supportedInstanceTypeSet>"...)
+	}
+	if v.UnsupportedInstanceTypes != nil {
+		b = append(b, "<unsupportedInstanceTypeSet>"...)
+		for _, e := range v.UnsupportedInstanceTypes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsupportedInstanceTypeSet>"...)
+	}
 	return b
 }
 
@@ -6146,12 +6745,46 @@ func (v *InternetGatewayAttachment) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *InterruptibleCapacityAllocation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<instanceCount>", v.InstanceCount)
+	b = xmlenc.Int(b, "<targetInstanceCount>", v.TargetInstanceCount)
+	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.String(b, "<interruptibleCapacityReservationId>", v.InterruptibleCapacityReservationId)
+	b = xmlenc.String(b, "<interruptionType>", v.InterruptionType)
+	b = xmlenc.String(b, "<zeroSizePreference>", v.ZeroSizePreference)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InterruptionInfo) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<sourceCapacityReservationId>", v.SourceCapacityReservationId)
+	b = xmlenc.String(b, "<interruptionType>", v.InterruptionType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *IpPermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.Int(b, "<fromPort>", v.FromPort)
 	b = xmlenc.String(b, "<ipProtocol>", v.IpProtocol)
+	b = xmlenc.Int(b, "<fromPort>", v.FromPort)
+	b = xmlenc.Int(b, "<toPort>", v.ToPort)
+	if v.UserIdGroupPairs != nil {
+		b = append(b, "<groups>"...)
+		for _, e := range v.UserIdGroupPairs {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groups>"...)
+	}
 	if v.IpRanges != nil {
 		b = append(b, "<ipRanges>"...)
 		for _, e := range v.IpRanges {
@@ -6179,16 +6812,6 @@ func (v *IpPermission) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</prefixListIds>"...)
 	}
-	b = xmlenc.Int(b, "<toPort>", v.ToPort)
-	if v.UserIdGroupPairs != nil {
-		b = append(b, "<groups>"...)
-		for _, e := range v.UserIdGroupPairs {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</groups>"...)
-	}
 	return b
 }
 
@@ -6197,8 +6820,8 @@ func (v *IpRange) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<cidrIp>", v.CidrIp)
 	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.String(b, "<cidrIp>", v.CidrIp)
 	return b
 }
 
@@ -6270,8 +6893,8 @@ func (v *Ipv6Range) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<cidrIpv6>", v.CidrIpv6)
 	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.String(b, "<cidrIpv6>", v.CidrIpv6)
 	return b
 }
 
@@ -6280,9 +6903,6 @@ func (v *KeyPair) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<keyFingerprint>", v.KeyFingerprint)
-	b = xmlenc.String(b, "<keyMaterial>", v.KeyMaterial)
-	b = xmlenc.String(b, "<keyName>", v.KeyName)
 	b = xmlenc.String(b, "<keyPairId>", v.KeyPairId)
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
@@ -6293,6 +6913,9 @@ func (v *KeyPair) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</tagSet>"...)
 	}
+	b = xmlenc.String(b, "<keyName>", v.KeyName)
+	b = xmlenc.String(b, "<keyFingerprint>", v.KeyFingerprint)
+	b = xmlenc.String(b, "<keyMaterial>", v.KeyMaterial)
 	return b
 }
 
@@ -6302,8 +6925,6 @@ func (v *KeyPairInfo) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<keyPairId>", v.KeyPairId)
-	b = xmlenc.String(b, "<keyFingerprint>", v.KeyFingerprint)
-	b = xmlenc.String(b, "<keyName>", v.KeyName)
 	b = xmlenc.String(b, "<keyType>", v.KeyType)
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
@@ -6316,6 +6937,8 @@ func (v *KeyPairInfo) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<publicKey>", v.PublicKey)
 	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	b = xmlenc.String(b, "<keyName>", v.KeyName)
+	b = xmlenc.String(b, "<keyFingerprint>", v.KeyFingerprint)
 	return b
 }
 
@@ -6324,10 +6947,10 @@ func (v *LaunchPermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<group>", v.Group)
-	b = xmlenc.String(b, "<userId>", v.UserId)
 	b = xmlenc.String(b, "<organizationArn>", v.OrganizationArn)
 	b = xmlenc.String(b, "<organizationalUnitArn>", v.OrganizationalUnitArn)
+	b = xmlenc.String(b, "<userId>", v.UserId)
+	b = xmlenc.String(b, "<group>", v.Group)
 	return b
 }
 
@@ -6337,15 +6960,6 @@ func (v *LaunchSpecification) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<userData>", v.UserData)
-	if v.SecurityGroups != nil {
-		b = append(b, "<groupSet>"...)
-		for _, e := range v.SecurityGroups {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</groupSet>"...)
-	}
 	b = xmlenc.String(b, "<addressingType>", v.AddressingType)
 	if v.BlockDeviceMappings != nil {
 		b = append(b, "<blockDeviceMapping>"...)
@@ -6382,6 +6996,15 @@ func (v *LaunchSpecification) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<ramdiskId>", v.RamdiskId)
 	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	if v.SecurityGroups != nil {
+		b = append(b, "<groupSet>"...)
+		for _, e := range v.SecurityGroups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groupSet>"...)
+	}
 	if v.Monitoring != nil {
 		b = append(b, "<monitoring>"...)
 		b = v.Monitoring.AppendXML(b)
@@ -6409,6 +7032,11 @@ func (v *LaunchTemplate) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</tagSet>"...)
+	}
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
 	}
 	return b
 }
@@ -6508,6 +7136,8 @@ func (v *LaunchTemplateEbsBlockDevice) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<volumeSize>", v.VolumeSize)
 	b = xmlenc.String(b, "<volumeType>", v.VolumeType)
 	b = xmlenc.Int(b, "<throughput>", v.Throughput)
+	b = xmlenc.Int(b, "<volumeInitializationRate>", v.VolumeInitializationRate)
+	b = xmlenc.Int(b, "<ebsCardIndex>", v.EbsCardIndex)
 	return b
 }
 
@@ -6682,6 +7312,30 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecification) AppendXML(b []byte
 		b = v.ConnectionTrackingSpecification.AppendXML(b)
 		b = append(b, "</connectionTrackingSpecification>"...)
 	}
+	b = xmlenc.Int(b, "<enaQueueCount>", v.EnaQueueCount)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *LaunchTemplateInstanceSecondaryInterfaceSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<deleteOnTermination>", v.DeleteOnTermination)
+	b = xmlenc.Int(b, "<deviceIndex>", v.DeviceIndex)
+	if v.PrivateIpAddresses != nil {
+		b = append(b, "<privateIpAddressesSet>"...)
+		for _, e := range v.PrivateIpAddresses {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</privateIpAddressesSet>"...)
+	}
+	b = xmlenc.Int(b, "<privateIpAddressCount>", v.PrivateIpAddressCount)
+	b = xmlenc.String(b, "<secondarySubnetId>", v.SecondarySubnetId)
+	b = xmlenc.String(b, "<interfaceType>", v.InterfaceType)
+	b = xmlenc.Int(b, "<networkCardIndex>", v.NetworkCardIndex)
 	return b
 }
 
@@ -6691,6 +7345,15 @@ func (v *LaunchTemplateLicenseConfiguration) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<licenseConfigurationArn>", v.LicenseConfigurationArn)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *LaunchTemplateNetworkPerformanceOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<bandwidthWeighting>", v.BandwidthWeighting)
 	return b
 }
 
@@ -6710,6 +7373,7 @@ func (v *LaunchTemplateOverrides) AppendXML(b []byte) []byte {
 		b = v.InstanceRequirements.AppendXML(b)
 		b = append(b, "</instanceRequirements>"...)
 	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	return b
 }
 
@@ -6719,6 +7383,7 @@ func (v *LaunchTemplatePlacement) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<affinity>", v.Affinity)
 	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	b = xmlenc.String(b, "<hostId>", v.HostId)
@@ -6788,6 +7453,11 @@ func (v *LaunchTemplateVersion) AppendXML(b []byte) []byte {
 		b = append(b, "<launchTemplateData>"...)
 		b = v.LaunchTemplateData.AppendXML(b)
 		b = append(b, "</launchTemplateData>"...)
+	}
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
 	}
 	return b
 }
@@ -6938,6 +7608,8 @@ func (v *ManagedPrefixList) AppendXML(b []byte) []byte {
 		b = append(b, "</tagSet>"...)
 	}
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<ipamPrefixListResolverTargetId>", v.IpamPrefixListResolverTargetId)
+	b = xmlenc.Bool(b, "<ipamPrefixListResolverSyncEnabled>", v.IpamPrefixListResolverSyncEnabled)
 	return b
 }
 
@@ -7032,6 +7704,12 @@ func (v *ModifyCapacityReservationResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Bool(b, "<return>", v.Return)
+	b = xmlenc.String(b, "<adjustmentStatus>", v.AdjustmentStatus)
+	if v.AdjustmentDetails != nil {
+		b = append(b, "<adjustmentDetails>"...)
+		b = v.AdjustmentDetails.AppendXML(b)
+		b = append(b, "</adjustmentDetails>"...)
+	}
 	return b
 }
 
@@ -7131,6 +7809,7 @@ func (v *ModifyInstanceMaintenanceOptionsResult) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
 	b = xmlenc.String(b, "<autoRecovery>", v.AutoRecovery)
+	b = xmlenc.String(b, "<rebootMigration>", v.RebootMigration)
 	return b
 }
 
@@ -7332,6 +8011,19 @@ func (v *NatGateway) AppendXML(b []byte) []byte {
 		b = append(b, "</tagSet>"...)
 	}
 	b = xmlenc.String(b, "<connectivityType>", v.ConnectivityType)
+	b = xmlenc.String(b, "<availabilityMode>", v.AvailabilityMode)
+	b = xmlenc.String(b, "<autoScalingIps>", v.AutoScalingIps)
+	b = xmlenc.String(b, "<autoProvisionZones>", v.AutoProvisionZones)
+	if v.AttachedAppliances != nil {
+		b = append(b, "<attachedApplianceSet>"...)
+		for _, e := range v.AttachedAppliances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</attachedApplianceSet>"...)
+	}
+	b = xmlenc.String(b, "<routeTableId>", v.RouteTableId)
 	return b
 }
 
@@ -7348,6 +8040,23 @@ func (v *NatGatewayAddress) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<isPrimary>", v.IsPrimary)
 	b = xmlenc.String(b, "<failureMessage>", v.FailureMessage)
 	b = xmlenc.String(b, "<status>", v.Status)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *NatGatewayAttachedAppliance) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<applianceArn>", v.ApplianceArn)
+	b = xmlenc.String(b, "<vpcEndpointId>", v.VpcEndpointId)
+	b = xmlenc.String(b, "<attachmentState>", v.AttachmentState)
+	b = xmlenc.String(b, "<modificationState>", v.ModificationState)
+	b = xmlenc.String(b, "<failureCode>", v.FailureCode)
+	b = xmlenc.String(b, "<failureMessage>", v.FailureMessage)
 	return b
 }
 
@@ -7443,8 +8152,19 @@ func (v *NetworkCardInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<networkCardIndex>", v.NetworkCardIndex)
 	b = xmlenc.String(b, "<networkPerformance>", v.NetworkPerformance)
 	b = xmlenc.Int(b, "<maximumNetworkInterfaces>", v.MaximumNetworkInterfaces)
+	b = xmlenc.Int(b, "<additionalFlexibleNetworkInterfaces>", v.AdditionalFlexibleNetworkInterfaces)
 	b = xmlenc.Float(b, "<baselineBandwidthInGbps>", v.BaselineBandwidthInGbps)
 	b = xmlenc.Float(b, "<peakBandwidthInGbps>", v.PeakBandwidthInGbps)
+	b = xmlenc.Int(b, "<defaultEnaQueueCountPerInterface>", v.DefaultEnaQueueCountPerInterface)
+	b = xmlenc.Int(b, "<maximumEnaQueueCount>", v.MaximumEnaQueueCount)
+	b = xmlenc.Int(b, "<maximumEnaQueueCountPerInterface>", v.MaximumEnaQueueCountPerInterface)
+	if v.InterfaceTypes != nil {
+		b = append(b, "<interfaceTypeSet>"...)
+		for _, e := range v.InterfaceTypes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</interfaceTypeSet>"...)
+	}
 	return b
 }
 
@@ -7478,6 +8198,22 @@ func (v *NetworkInfo) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.Bool(b, "<encryptionInTransitSupported>", v.EncryptionInTransitSupported)
 	b = xmlenc.Bool(b, "<enaSrdSupported>", v.EnaSrdSupported)
+	if v.BandwidthWeightings != nil {
+		b = append(b, "<bandwidthWeightings>"...)
+		for _, e := range v.BandwidthWeightings {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</bandwidthWeightings>"...)
+	}
+	b = xmlenc.String(b, "<flexibleEnaQueuesSupport>", v.FlexibleEnaQueuesSupport)
+	if v.ConnectionTrackingConfiguration != nil {
+		b = append(b, "<connectionTrackingConfiguration>"...)
+		b = v.ConnectionTrackingConfiguration.AppendXML(b)
+		b = append(b, "</connectionTrackingConfiguration>"...)
+	}
+	b = xmlenc.Bool(b, "<secondaryNetworkSupported>", v.SecondaryNetworkSupported)
+	b = xmlenc.Int(b, "<maximumSecondaryNetworkInterfaces>", v.MaximumSecondaryNetworkInterfaces)
+	b = xmlenc.Int(b, "<ipv4AddressesPerSecondaryInterface>", v.Ipv4AddressesPerSecondaryInterface)
 	return b
 }
 
@@ -7502,6 +8238,13 @@ func (v *NetworkInsightsAnalysis) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<item>", e)
 		}
 		b = append(b, "</filterInArnSet>"...)
+	}
+	if v.FilterOutArns != nil {
+		b = append(b, "<filterOutArnSet>"...)
+		for _, e := range v.FilterOutArns {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</filterOutArnSet>"...)
 	}
 	b = xmlenc.Time(b, "<startDate>", v.StartDate)
 	b = xmlenc.String(b, "<status>", v.Status)
@@ -7647,6 +8390,12 @@ func (v *NetworkInterface) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
 	b = xmlenc.String(b, "<privateDnsName>", v.PrivateDnsName)
+	b = xmlenc.String(b, "<publicDnsName>", v.PublicDnsName)
+	if v.PublicIpDnsNameOptions != nil {
+		b = append(b, "<publicIpDnsNameOptions>"...)
+		b = v.PublicIpDnsNameOptions.AppendXML(b)
+		b = append(b, "</publicIpDnsNameOptions>"...)
+	}
 	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
 	if v.PrivateIpAddresses != nil {
 		b = append(b, "<privateIpAddressesSet>"...)
@@ -7693,6 +8442,19 @@ func (v *NetworkInterface) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<denyAllIgwTraffic>", v.DenyAllIgwTraffic)
 	b = xmlenc.Bool(b, "<ipv6Native>", v.Ipv6Native)
 	b = xmlenc.String(b, "<ipv6Address>", v.Ipv6Address)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	if v.AssociatedSubnets != nil {
+		b = append(b, "<associatedSubnetSet>"...)
+		for _, e := range v.AssociatedSubnets {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</associatedSubnetSet>"...)
+	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	return b
 }
 
@@ -7729,6 +8491,7 @@ func (v *NetworkInterfaceAttachment) AppendXML(b []byte) []byte {
 		b = v.EnaSrdSpecification.AppendXML(b)
 		b = append(b, "</enaSrdSpecification>"...)
 	}
+	b = xmlenc.Int(b, "<enaQueueCount>", v.EnaQueueCount)
 	return b
 }
 
@@ -7748,6 +8511,7 @@ func (v *NetworkInterfaceIpv6Address) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<ipv6Address>", v.Ipv6Address)
+	b = xmlenc.String(b, "<publicIpv6DnsName>", v.PublicIpv6DnsName)
 	b = xmlenc.Bool(b, "<isPrimaryIpv6>", v.IsPrimaryIpv6)
 	return b
 }
@@ -7855,6 +8619,17 @@ func (v *OnDemandOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<singleAvailabilityZone>", v.SingleAvailabilityZone)
 	b = xmlenc.Int(b, "<minTargetCapacity>", v.MinTargetCapacity)
 	b = xmlenc.String(b, "<maxTotalPrice>", v.MaxTotalPrice)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *OperatorResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<managed>", v.Managed)
+	b = xmlenc.String(b, "<principal>", v.Principal)
+	b = xmlenc.Bool(b, "<hiddenByDefault>", v.HiddenByDefault)
 	return b
 }
 
@@ -7998,11 +8773,20 @@ func (v *PeeringConnectionOptions) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PerformanceFactorReference) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceFamily>", v.InstanceFamily)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Placement) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<affinity>", v.Affinity)
 	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	b = xmlenc.Int(b, "<partitionNumber>", v.PartitionNumber)
@@ -8011,6 +8795,7 @@ func (v *Placement) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<spreadDomain>", v.SpreadDomain)
 	b = xmlenc.String(b, "<hostResourceGroupArn>", v.HostResourceGroupArn)
 	b = xmlenc.String(b, "<groupId>", v.GroupId)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	return b
 }
 
@@ -8035,6 +8820,13 @@ func (v *PlacementGroup) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<groupArn>", v.GroupArn)
 	b = xmlenc.String(b, "<spreadLevel>", v.SpreadLevel)
+	b = xmlenc.String(b, "<linkedGroupId>", v.LinkedGroupId)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	b = xmlenc.String(b, "<parentGroupId>", v.ParentGroupId)
 	return b
 }
 
@@ -8219,6 +9011,18 @@ func (v *PtrUpdateStatus) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PublicIpDnsNameOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<dnsHostnameType>", v.DnsHostnameType)
+	b = xmlenc.String(b, "<publicIpv4DnsName>", v.PublicIpv4DnsName)
+	b = xmlenc.String(b, "<publicIpv6DnsName>", v.PublicIpv6DnsName)
+	b = xmlenc.String(b, "<publicDualStackDnsName>", v.PublicDualStackDnsName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ReferencedSecurityGroup) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -8236,9 +9040,27 @@ func (v *Region) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<regionEndpoint>", v.Endpoint)
-	b = xmlenc.String(b, "<regionName>", v.RegionName)
 	b = xmlenc.String(b, "<optInStatus>", v.OptInStatus)
+	if v.Geography != nil {
+		b = append(b, "<geographySet>"...)
+		for _, e := range v.Geography {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</geographySet>"...)
+	}
+	b = xmlenc.String(b, "<regionName>", v.RegionName)
+	b = xmlenc.String(b, "<regionEndpoint>", v.Endpoint)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RegionGeography) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<name>", v.Name)
 	return b
 }
 
@@ -8385,6 +9207,9 @@ func (v *Reservation) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	b = xmlenc.String(b, "<reservationId>", v.ReservationId)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<requesterId>", v.RequesterId)
 	if v.Groups != nil {
 		b = append(b, "<groupSet>"...)
 		for _, e := range v.Groups {
@@ -8403,9 +9228,42 @@ func (v *Reservation) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</instancesSet>"...)
 	}
-	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
-	b = xmlenc.String(b, "<requesterId>", v.RequesterId)
-	b = xmlenc.String(b, "<reservationId>", v.ReservationId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ReservedCapacityFallbackOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.MarketTypes != nil {
+		b = append(b, "<marketTypeSet>"...)
+		for _, e := range v.MarketTypes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</marketTypeSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ReservedCapacityOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<allocationStrategy>", v.AllocationStrategy)
+	if v.ReservationTypes != nil {
+		b = append(b, "<reservationTypeSet>"...)
+		for _, e := range v.ReservationTypes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</reservationTypeSet>"...)
+	}
+	if v.ReservedCapacityFallbackOptions != nil {
+		b = append(b, "<reservedCapacityFallbackOptions>"...)
+		b = v.ReservedCapacityFallbackOptions.AppendXML(b)
+		b = append(b, "</reservedCapacityFallbackOptions>"...)
+	}
 	return b
 }
 
@@ -8589,6 +9447,25 @@ func (v *ResponseLaunchTemplateData) AppendXML(b []byte) []byte {
 		b = append(b, "</maintenanceOptions>"...)
 	}
 	b = xmlenc.Bool(b, "<disableApiStop>", v.DisableApiStop)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	if v.NetworkPerformanceOptions != nil {
+		b = append(b, "<networkPerformanceOptions>"...)
+		b = v.NetworkPerformanceOptions.AppendXML(b)
+		b = append(b, "</networkPerformanceOptions>"...)
+	}
+	if v.SecondaryInterfaces != nil {
+		b = append(b, "<secondaryInterfaceSet>"...)
+		for _, e := range v.SecondaryInterfaces {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</secondaryInterfaceSet>"...)
+	}
 	return b
 }
 
@@ -8669,6 +9546,15 @@ func (v *RevokeSecurityGroupEgressResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</unknownIpPermissionSet>"...)
 	}
+	if v.RevokedSecurityGroupRules != nil {
+		b = append(b, "<revokedSecurityGroupRuleSet>"...)
+		for _, e := range v.RevokedSecurityGroupRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</revokedSecurityGroupRuleSet>"...)
+	}
 	return b
 }
 
@@ -8687,6 +9573,34 @@ func (v *RevokeSecurityGroupIngressResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</unknownIpPermissionSet>"...)
 	}
+	if v.RevokedSecurityGroupRules != nil {
+		b = append(b, "<revokedSecurityGroupRuleSet>"...)
+		for _, e := range v.RevokedSecurityGroupRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</revokedSecurityGroupRuleSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RevokedSecurityGroupRule) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<securityGroupRuleId>", v.SecurityGroupRuleId)
+	b = xmlenc.String(b, "<groupId>", v.GroupId)
+	b = xmlenc.Bool(b, "<isEgress>", v.IsEgress)
+	b = xmlenc.String(b, "<ipProtocol>", v.IpProtocol)
+	b = xmlenc.Int(b, "<fromPort>", v.FromPort)
+	b = xmlenc.Int(b, "<toPort>", v.ToPort)
+	b = xmlenc.String(b, "<cidrIpv4>", v.CidrIpv4)
+	b = xmlenc.String(b, "<cidrIpv6>", v.CidrIpv6)
+	b = xmlenc.String(b, "<prefixListId>", v.PrefixListId)
+	b = xmlenc.String(b, "<referencedGroupId>", v.ReferencedGroupId)
+	b = xmlenc.String(b, "<description>", v.Description)
 	return b
 }
 
@@ -8711,6 +9625,8 @@ func (v *Route) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<state>", v.State)
 	b = xmlenc.String(b, "<vpcPeeringConnectionId>", v.VpcPeeringConnectionId)
 	b = xmlenc.String(b, "<coreNetworkArn>", v.CoreNetworkArn)
+	b = xmlenc.String(b, "<odbNetworkArn>", v.OdbNetworkArn)
+	b = xmlenc.String(b, "<ipAddress>", v.IpAddress)
 	return b
 }
 
@@ -8771,6 +9687,7 @@ func (v *RouteTableAssociation) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<routeTableId>", v.RouteTableId)
 	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
 	b = xmlenc.String(b, "<gatewayId>", v.GatewayId)
+	b = xmlenc.String(b, "<publicIpv4Pool>", v.PublicIpv4Pool)
 	if v.AssociationState != nil {
 		b = append(b, "<associationState>"...)
 		b = v.AssociationState.AppendXML(b)
@@ -8843,22 +9760,19 @@ func (v *RunInstancesMonitoringEnabled) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *SecondaryInterfacePrivateIpAddressSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<privateIpAddress>", v.PrivateIpAddress)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *SecurityGroup) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<groupDescription>", v.Description)
-	b = xmlenc.String(b, "<groupName>", v.GroupName)
-	if v.IpPermissions != nil {
-		b = append(b, "<ipPermissions>"...)
-		for _, e := range v.IpPermissions {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</ipPermissions>"...)
-	}
-	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
 	b = xmlenc.String(b, "<groupId>", v.GroupId)
 	if v.IpPermissionsEgress != nil {
 		b = append(b, "<ipPermissionsEgress>"...)
@@ -8880,6 +9794,18 @@ func (v *SecurityGroup) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	b = xmlenc.String(b, "<securityGroupArn>", v.SecurityGroupArn)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<groupName>", v.GroupName)
+	b = xmlenc.String(b, "<groupDescription>", v.Description)
+	if v.IpPermissions != nil {
+		b = append(b, "<ipPermissions>"...)
+		for _, e := range v.IpPermissions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ipPermissions>"...)
+	}
 	return b
 }
 
@@ -8956,18 +9882,6 @@ func (v *Snapshot) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<dataEncryptionKeyId>", v.DataEncryptionKeyId)
-	b = xmlenc.String(b, "<description>", v.Description)
-	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
-	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
-	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
-	b = xmlenc.String(b, "<progress>", v.Progress)
-	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
-	b = xmlenc.Time(b, "<startTime>", v.StartTime)
-	b = xmlenc.String(b, "<status>", v.State)
-	b = xmlenc.String(b, "<statusMessage>", v.StateMessage)
-	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
-	b = xmlenc.Int(b, "<volumeSize>", v.VolumeSize)
 	b = xmlenc.String(b, "<ownerAlias>", v.OwnerAlias)
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
 	if v.Tags != nil {
@@ -8982,6 +9896,23 @@ func (v *Snapshot) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<storageTier>", v.StorageTier)
 	b = xmlenc.Time(b, "<restoreExpiryTime>", v.RestoreExpiryTime)
 	b = xmlenc.String(b, "<sseType>", v.SseType)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<transferType>", v.TransferType)
+	b = xmlenc.Int(b, "<completionDurationMinutes>", v.CompletionDurationMinutes)
+	b = xmlenc.Time(b, "<completionTime>", v.CompletionTime)
+	b = xmlenc.Int(b, "<fullSnapshotSizeInBytes>", v.FullSnapshotSizeInBytes)
+	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
+	b = xmlenc.String(b, "<status>", v.State)
+	b = xmlenc.String(b, "<statusMessage>", v.StateMessage)
+	b = xmlenc.Time(b, "<startTime>", v.StartTime)
+	b = xmlenc.String(b, "<progress>", v.Progress)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.Int(b, "<volumeSize>", v.VolumeSize)
+	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
+	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
+	b = xmlenc.String(b, "<dataEncryptionKeyId>", v.DataEncryptionKeyId)
 	return b
 }
 
@@ -9032,6 +9963,7 @@ func (v *SnapshotInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
 	b = xmlenc.String(b, "<sseType>", v.SseType)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	return b
 }
 
@@ -9114,15 +10046,6 @@ func (v *SpotFleetLaunchSpecification) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	if v.SecurityGroups != nil {
-		b = append(b, "<groupSet>"...)
-		for _, e := range v.SecurityGroups {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</groupSet>"...)
-	}
 	b = xmlenc.String(b, "<addressingType>", v.AddressingType)
 	if v.BlockDeviceMappings != nil {
 		b = append(b, "<blockDeviceMapping>"...)
@@ -9180,6 +10103,15 @@ func (v *SpotFleetLaunchSpecification) AppendXML(b []byte) []byte {
 		b = append(b, "<instanceRequirements>"...)
 		b = v.InstanceRequirements.AppendXML(b)
 		b = append(b, "</instanceRequirements>"...)
+	}
+	if v.SecurityGroups != nil {
+		b = append(b, "<groupSet>"...)
+		for _, e := range v.SecurityGroups {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</groupSet>"...)
 	}
 	return b
 }
@@ -9325,6 +10257,7 @@ func (v *SpotInstanceRequest) AppendXML(b []byte) []byte {
 		b = append(b, "</launchSpecification>"...)
 	}
 	b = xmlenc.String(b, "<launchedAvailabilityZone>", v.LaunchedAvailabilityZone)
+	b = xmlenc.String(b, "<launchedAvailabilityZoneId>", v.LaunchedAvailabilityZoneId)
 	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
 	b = xmlenc.String(b, "<spotInstanceRequestId>", v.SpotInstanceRequestId)
 	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
@@ -9412,6 +10345,7 @@ func (v *SpotPlacement) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	b = xmlenc.String(b, "<groupName>", v.GroupName)
 	b = xmlenc.String(b, "<tenancy>", v.Tenancy)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	return b
 }
 
@@ -9421,6 +10355,7 @@ func (v *SpotPrice) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
 	b = xmlenc.String(b, "<spotPrice>", v.SpotPrice)
@@ -9554,18 +10489,10 @@ func (v *Subnet) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
 	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
-	b = xmlenc.Int(b, "<availableIpAddressCount>", v.AvailableIpAddressCount)
-	b = xmlenc.String(b, "<cidrBlock>", v.CidrBlock)
-	b = xmlenc.Bool(b, "<defaultForAz>", v.DefaultForAz)
 	b = xmlenc.Int(b, "<enableLniAtDeviceIndex>", v.EnableLniAtDeviceIndex)
-	b = xmlenc.Bool(b, "<mapPublicIpOnLaunch>", v.MapPublicIpOnLaunch)
 	b = xmlenc.Bool(b, "<mapCustomerOwnedIpOnLaunch>", v.MapCustomerOwnedIpOnLaunch)
 	b = xmlenc.String(b, "<customerOwnedIpv4Pool>", v.CustomerOwnedIpv4Pool)
-	b = xmlenc.String(b, "<state>", v.State)
-	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
-	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
 	b = xmlenc.Bool(b, "<assignIpv6AddressOnCreation>", v.AssignIpv6AddressOnCreation)
 	if v.Ipv6CidrBlockAssociationSet != nil {
@@ -9595,6 +10522,20 @@ func (v *Subnet) AppendXML(b []byte) []byte {
 		b = v.PrivateDnsNameOptionsOnLaunch.AppendXML(b)
 		b = append(b, "</privateDnsNameOptionsOnLaunch>"...)
 	}
+	if v.BlockPublicAccessStates != nil {
+		b = append(b, "<blockPublicAccessStates>"...)
+		b = v.BlockPublicAccessStates.AppendXML(b)
+		b = append(b, "</blockPublicAccessStates>"...)
+	}
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<cidrBlock>", v.CidrBlock)
+	b = xmlenc.Int(b, "<availableIpAddressCount>", v.AvailableIpAddressCount)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Bool(b, "<defaultForAz>", v.DefaultForAz)
+	b = xmlenc.Bool(b, "<mapPublicIpOnLaunch>", v.MapPublicIpOnLaunch)
 	return b
 }
 
@@ -9643,6 +10584,8 @@ func (v *SubnetIpv6CidrBlockAssociation) AppendXML(b []byte) []byte {
 		b = v.Ipv6CidrBlockState.AppendXML(b)
 		b = append(b, "</ipv6CidrBlockState>"...)
 	}
+	b = xmlenc.String(b, "<ipv6AddressAttribute>", v.Ipv6AddressAttribute)
+	b = xmlenc.String(b, "<ipSource>", v.IpSource)
 	return b
 }
 
@@ -9674,6 +10617,22 @@ func (v *TagDescription) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<resourceId>", v.ResourceId)
 	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
 	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TagFieldSpecificationResponse) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<resourceType>", v.ResourceType)
+	if v.TagKeys != nil {
+		b = append(b, "<tagKeySet>"...)
+		for _, e := range v.TagKeys {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</tagKeySet>"...)
+	}
 	return b
 }
 
@@ -9884,12 +10843,12 @@ func (v *UserIdGroupPair) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<description>", v.Description)
-	b = xmlenc.String(b, "<groupId>", v.GroupId)
-	b = xmlenc.String(b, "<groupName>", v.GroupName)
-	b = xmlenc.String(b, "<peeringStatus>", v.PeeringStatus)
 	b = xmlenc.String(b, "<userId>", v.UserId)
+	b = xmlenc.String(b, "<groupName>", v.GroupName)
+	b = xmlenc.String(b, "<groupId>", v.GroupId)
 	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	b = xmlenc.String(b, "<vpcPeeringConnectionId>", v.VpcPeeringConnectionId)
+	b = xmlenc.String(b, "<peeringStatus>", v.PeeringStatus)
 	return b
 }
 
@@ -9960,24 +10919,9 @@ func (v *Volume) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	if v.Attachments != nil {
-		b = append(b, "<attachmentSet>"...)
-		for _, e := range v.Attachments {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</attachmentSet>"...)
-	}
-	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
-	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
-	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
-	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
-	b = xmlenc.Int(b, "<size>", v.Size)
-	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
-	b = xmlenc.String(b, "<status>", v.State)
-	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
+	b = xmlenc.String(b, "<sourceVolumeId>", v.SourceVolumeId)
 	b = xmlenc.Int(b, "<iops>", v.Iops)
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
@@ -9993,6 +10937,31 @@ func (v *Volume) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<multiAttachEnabled>", v.MultiAttachEnabled)
 	b = xmlenc.Int(b, "<throughput>", v.Throughput)
 	b = xmlenc.String(b, "<sseType>", v.SseType)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
+	b = xmlenc.Int(b, "<volumeInitializationRate>", v.VolumeInitializationRate)
+	b = xmlenc.String(b, "<volumeArn>", v.VolumeArn)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
+	b = xmlenc.Int(b, "<size>", v.Size)
+	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<status>", v.State)
+	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
+	if v.Attachments != nil {
+		b = append(b, "<attachmentSet>"...)
+		for _, e := range v.Attachments {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</attachmentSet>"...)
+	}
+	b = xmlenc.Bool(b, "<encrypted>", v.Encrypted)
+	b = xmlenc.String(b, "<kmsKeyId>", v.KmsKeyId)
 	return b
 }
 
@@ -10001,14 +10970,15 @@ func (v *VolumeAttachment) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.Time(b, "<attachTime>", v.AttachTime)
-	b = xmlenc.String(b, "<device>", v.Device)
-	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
-	b = xmlenc.String(b, "<status>", v.State)
-	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
 	b = xmlenc.Bool(b, "<deleteOnTermination>", v.DeleteOnTermination)
 	b = xmlenc.String(b, "<associatedResource>", v.AssociatedResource)
 	b = xmlenc.String(b, "<instanceOwningService>", v.InstanceOwningService)
+	b = xmlenc.Int(b, "<ebsCardIndex>", v.EbsCardIndex)
+	b = xmlenc.String(b, "<volumeId>", v.VolumeId)
+	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<device>", v.Device)
+	b = xmlenc.String(b, "<status>", v.State)
+	b = xmlenc.Time(b, "<attachTime>", v.AttachTime)
 	return b
 }
 
@@ -10033,6 +11003,11 @@ func (v *VolumeModification) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<progress>", v.Progress)
 	b = xmlenc.Time(b, "<startTime>", v.StartTime)
 	b = xmlenc.Time(b, "<endTime>", v.EndTime)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
 	return b
 }
 
@@ -10047,8 +11022,16 @@ func (v *VolumeRecycleBinInfo) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<size>", v.Size)
 	b = xmlenc.Int(b, "<iops>", v.Iops)
 	b = xmlenc.Int(b, "<throughput>", v.Throughput)
+	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
 	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	b = xmlenc.String(b, "<sourceVolumeId>", v.SourceVolumeId)
 	b = xmlenc.String(b, "<snapshotId>", v.SnapshotId)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
 	b = xmlenc.Time(b, "<createTime>", v.CreateTime)
 	b = xmlenc.Time(b, "<recycleBinEnterTime>", v.RecycleBinEnterTime)
 	b = xmlenc.Time(b, "<recycleBinExitTime>", v.RecycleBinExitTime)
@@ -10164,6 +11147,12 @@ func (v *VolumeStatusItem) AppendXML(b []byte) []byte {
 		b = v.InitializationStatusDetails.AppendXML(b)
 		b = append(b, "</initializationStatusDetails>"...)
 	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	if v.Operator != nil {
+		b = append(b, "<operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</operator>"...)
+	}
 	return b
 }
 
@@ -10172,10 +11161,6 @@ func (v *Vpc) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
-	b = xmlenc.String(b, "<cidrBlock>", v.CidrBlock)
-	b = xmlenc.String(b, "<dhcpOptionsId>", v.DhcpOptionsId)
-	b = xmlenc.String(b, "<state>", v.State)
-	b = xmlenc.String(b, "<vpcId>", v.VpcId)
 	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
 	b = xmlenc.String(b, "<instanceTenancy>", v.InstanceTenancy)
 	if v.Ipv6CidrBlockAssociationSet != nil {
@@ -10197,6 +11182,11 @@ func (v *Vpc) AppendXML(b []byte) []byte {
 		b = append(b, "</cidrBlockAssociationSet>"...)
 	}
 	b = xmlenc.Bool(b, "<isDefault>", v.IsDefault)
+	if v.EncryptionControl != nil {
+		b = append(b, "<encryptionControl>"...)
+		b = v.EncryptionControl.AppendXML(b)
+		b = append(b, "</encryptionControl>"...)
+	}
 	if v.Tags != nil {
 		b = append(b, "<tagSet>"...)
 		for _, e := range v.Tags {
@@ -10206,6 +11196,15 @@ func (v *Vpc) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</tagSet>"...)
 	}
+	if v.BlockPublicAccessStates != nil {
+		b = append(b, "<blockPublicAccessStates>"...)
+		b = v.BlockPublicAccessStates.AppendXML(b)
+		b = append(b, "</blockPublicAccessStates>"...)
+	}
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<cidrBlock>", v.CidrBlock)
+	b = xmlenc.String(b, "<dhcpOptionsId>", v.DhcpOptionsId)
 	return b
 }
 
@@ -10235,6 +11234,91 @@ func (v *VpcCidrBlockState) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *VpcEncryptionControl) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<vpcEncryptionControlId>", v.VpcEncryptionControlId)
+	b = xmlenc.String(b, "<mode>", v.Mode)
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<stateMessage>", v.StateMessage)
+	if v.ResourceExclusions != nil {
+		b = append(b, "<resourceExclusions>"...)
+		b = v.ResourceExclusions.AppendXML(b)
+		b = append(b, "</resourceExclusions>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpcEncryptionControlExclusion) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<stateMessage>", v.StateMessage)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpcEncryptionControlExclusions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.InternetGateway != nil {
+		b = append(b, "<internetGateway>"...)
+		b = v.InternetGateway.AppendXML(b)
+		b = append(b, "</internetGateway>"...)
+	}
+	if v.EgressOnlyInternetGateway != nil {
+		b = append(b, "<egressOnlyInternetGateway>"...)
+		b = v.EgressOnlyInternetGateway.AppendXML(b)
+		b = append(b, "</egressOnlyInternetGateway>"...)
+	}
+	if v.NatGateway != nil {
+		b = append(b, "<natGateway>"...)
+		b = v.NatGateway.AppendXML(b)
+		b = append(b, "</natGateway>"...)
+	}
+	if v.VirtualPrivateGateway != nil {
+		b = append(b, "<virtualPrivateGateway>"...)
+		b = v.VirtualPrivateGateway.AppendXML(b)
+		b = append(b, "</virtualPrivateGateway>"...)
+	}
+	if v.VpcPeering != nil {
+		b = append(b, "<vpcPeering>"...)
+		b = v.VpcPeering.AppendXML(b)
+		b = append(b, "</vpcPeering>"...)
+	}
+	if v.Lambda != nil {
+		b = append(b, "<lambda>"...)
+		b = v.Lambda.AppendXML(b)
+		b = append(b, "</lambda>"...)
+	}
+	if v.VpcLattice != nil {
+		b = append(b, "<vpcLattice>"...)
+		b = v.VpcLattice.AppendXML(b)
+		b = append(b, "</vpcLattice>"...)
+	}
+	if v.ElasticFileSystem != nil {
+		b = append(b, "<elasticFileSystem>"...)
+		b = v.ElasticFileSystem.AppendXML(b)
+		b = append(b, "</elasticFileSystem>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *VpcIpv6CidrBlockAssociation) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10248,6 +11332,8 @@ func (v *VpcIpv6CidrBlockAssociation) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<networkBorderGroup>", v.NetworkBorderGroup)
 	b = xmlenc.String(b, "<ipv6Pool>", v.Ipv6Pool)
+	b = xmlenc.String(b, "<ipv6AddressAttribute>", v.Ipv6AddressAttribute)
+	b = xmlenc.String(b, "<ipSource>", v.IpSource)
 	return b
 }
 
@@ -10403,11 +11489,6 @@ func (v *DeleteRouteResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *DeleteRouteTableResult) AppendXML(b []byte) []byte {
-	return xmlenc.Bool(b, "<return>", new(true))
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *DeleteSecurityGroupResult) AppendXML(b []byte) []byte {
 	return xmlenc.Bool(b, "<return>", new(true))
 }
 

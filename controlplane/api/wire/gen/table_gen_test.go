@@ -1,4 +1,4 @@
-// Code generated from models/apis/ec2/2016-11-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ec2.txt; DO NOT EDIT.
 
 package gen_test
 

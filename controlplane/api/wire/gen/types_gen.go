@@ -1,4 +1,4 @@
-// Code generated from models/apis/ec2/2016-11-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ec2.txt; DO NOT EDIT.
 
 package gen
 
@@ -20,12 +20,6 @@ type AcceleratorCountRequest struct {
 type AcceleratorTotalMemoryMiB struct {
 	Min *int64 `xml:"min"`
 	Max *int64 `xml:"max"`
-}
-
-// AcceleratorTotalMemoryMiBRequest is the structure of that name in the model.
-type AcceleratorTotalMemoryMiBRequest struct {
-	Min *int64
-	Max *int64
 }
 
 // AcceptVpcPeeringConnectionRequest is the structure of that name in the model.
@@ -78,8 +72,6 @@ type AdditionalDetail struct {
 
 // Address is the structure of that name in the model.
 type Address struct {
-	InstanceId              *string `xml:"instanceId"`
-	PublicIp                *string `xml:"publicIp"`
 	AllocationId            *string `xml:"allocationId"`
 	AssociationId           *string `xml:"associationId"`
 	Domain                  *string `xml:"domain"`
@@ -92,6 +84,10 @@ type Address struct {
 	CustomerOwnedIp         *string `xml:"customerOwnedIp"`
 	CustomerOwnedIpv4Pool   *string `xml:"customerOwnedIpv4Pool"`
 	CarrierIp               *string `xml:"carrierIp"`
+	SubnetId                *string `xml:"subnetId"`
+	ServiceManaged          *string `xml:"serviceManaged"`
+	InstanceId              *string `xml:"instanceId"`
+	PublicIp                *string `xml:"publicIp"`
 }
 
 // AddressAttribute is the structure of that name in the model.
@@ -109,13 +105,12 @@ type AllocateAddressRequest struct {
 	PublicIpv4Pool        *string
 	NetworkBorderGroup    *string
 	CustomerOwnedIpv4Pool *string
-	DryRun                *bool
 	TagSpecifications     []*TagSpecification
+	DryRun                *bool
 }
 
 // AllocateAddressResult is the structure of that name in the model.
 type AllocateAddressResult struct {
-	PublicIp              *string `xml:"publicIp"`
 	AllocationId          *string `xml:"allocationId"`
 	PublicIpv4Pool        *string `xml:"publicIpv4Pool"`
 	NetworkBorderGroup    *string `xml:"networkBorderGroup"`
@@ -123,21 +118,22 @@ type AllocateAddressResult struct {
 	CustomerOwnedIp       *string `xml:"customerOwnedIp"`
 	CustomerOwnedIpv4Pool *string `xml:"customerOwnedIpv4Pool"`
 	CarrierIp             *string `xml:"carrierIp"`
+	PublicIp              *string `xml:"publicIp"`
 }
 
 // AllocateHostsRequest is the structure of that name in the model.
 type AllocateHostsRequest struct {
-	AutoPlacement     *string
-	AvailabilityZone  *string
-	ClientToken       *string
-	InstanceType      *string
 	InstanceFamily    *string
-	Quantity          *int64
 	TagSpecifications []*TagSpecification
 	HostRecovery      *string
 	OutpostArn        *string
 	HostMaintenance   *string
 	AssetIds          []string
+	AutoPlacement     *string
+	ClientToken       *string
+	InstanceType      *string
+	Quantity          *int64
+	AvailabilityZone  *string
 }
 
 // AllocateHostsResult is the structure of that name in the model.
@@ -176,10 +172,11 @@ type AnalysisLoadBalancerListener struct {
 
 // AnalysisLoadBalancerTarget is the structure of that name in the model.
 type AnalysisLoadBalancerTarget struct {
-	Address          *string            `xml:"address"`
-	AvailabilityZone *string            `xml:"availabilityZone"`
-	Instance         *AnalysisComponent `xml:"instance"`
-	Port             *int64             `xml:"port"`
+	Address            *string            `xml:"address"`
+	AvailabilityZone   *string            `xml:"availabilityZone"`
+	AvailabilityZoneId *string            `xml:"availabilityZoneId"`
+	Instance           *AnalysisComponent `xml:"instance"`
+	Port               *int64             `xml:"port"`
 }
 
 // AnalysisPacketHeader is the structure of that name in the model.
@@ -219,14 +216,20 @@ type AnalysisSecurityGroupRule struct {
 	Protocol        *string    `xml:"protocol"`
 }
 
+// ApplicationStatusSummary is the structure of that name in the model.
+type ApplicationStatusSummary struct {
+	Status        *string    `xml:"status"`
+	ImpairedSince *time.Time `xml:"impairedSince"`
+}
+
 // AssignPrivateIpAddressesRequest is the structure of that name in the model.
 type AssignPrivateIpAddressesRequest struct {
-	AllowReassignment              *bool
+	Ipv4Prefixes                   []string
+	Ipv4PrefixCount                *int64
 	NetworkInterfaceId             *string
 	PrivateIpAddresses             []string
 	SecondaryPrivateIpAddressCount *int64
-	Ipv4Prefixes                   []string
-	Ipv4PrefixCount                *int64
+	AllowReassignment              *bool
 }
 
 // AssignPrivateIpAddressesResult is the structure of that name in the model.
@@ -246,10 +249,10 @@ type AssociateAddressRequest struct {
 	AllocationId       *string
 	InstanceId         *string
 	PublicIp           *string
-	AllowReassociation *bool
 	DryRun             *bool
 	NetworkInterfaceId *string
 	PrivateIpAddress   *string
+	AllowReassociation *bool
 }
 
 // AssociateAddressResult is the structure of that name in the model.
@@ -277,10 +280,10 @@ type AssociateIamInstanceProfileResult struct {
 
 // AssociateRouteTableRequest is the structure of that name in the model.
 type AssociateRouteTableRequest struct {
-	DryRun       *bool
-	RouteTableId *string
-	SubnetId     *string
 	GatewayId    *string
+	DryRun       *bool
+	SubnetId     *string
+	RouteTableId *string
 }
 
 // AssociateRouteTableResult is the structure of that name in the model.
@@ -291,9 +294,7 @@ type AssociateRouteTableResult struct {
 
 // AssociateVpcCidrBlockRequest is the structure of that name in the model.
 type AssociateVpcCidrBlockRequest struct {
-	AmazonProvidedIpv6CidrBlock     *bool
 	CidrBlock                       *string
-	VpcId                           *string
 	Ipv6CidrBlockNetworkBorderGroup *string
 	Ipv6Pool                        *string
 	Ipv6CidrBlock                   *string
@@ -301,6 +302,8 @@ type AssociateVpcCidrBlockRequest struct {
 	Ipv4NetmaskLength               *int64
 	Ipv6IpamPoolId                  *string
 	Ipv6NetmaskLength               *int64
+	VpcId                           *string
+	AmazonProvidedIpv6CidrBlock     *bool
 }
 
 // AssociateVpcCidrBlockResult is the structure of that name in the model.
@@ -319,12 +322,12 @@ type AttachInternetGatewayRequest struct {
 
 // AttachNetworkInterfaceRequest is the structure of that name in the model.
 type AttachNetworkInterfaceRequest struct {
-	DeviceIndex         *int64
-	DryRun              *bool
-	InstanceId          *string
-	NetworkInterfaceId  *string
 	NetworkCardIndex    *int64
 	EnaSrdSpecification *EnaSrdSpecification
+	DryRun              *bool
+	NetworkInterfaceId  *string
+	InstanceId          *string
+	DeviceIndex         *int64
 }
 
 // AttachNetworkInterfaceResult is the structure of that name in the model.
@@ -364,16 +367,16 @@ type AttributeValue struct {
 
 // AuthorizeSecurityGroupEgressRequest is the structure of that name in the model.
 type AuthorizeSecurityGroupEgressRequest struct {
+	TagSpecifications          []*TagSpecification
 	DryRun                     *bool
 	GroupId                    *string
-	IpPermissions              []*IpPermission
-	TagSpecifications          []*TagSpecification
-	CidrIp                     *string
-	FromPort                   *int64
-	IpProtocol                 *string
-	ToPort                     *int64
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
+	IpProtocol                 *string
+	FromPort                   *int64
+	ToPort                     *int64
+	CidrIp                     *string
+	IpPermissions              []*IpPermission
 }
 
 // AuthorizeSecurityGroupEgressResult is the structure of that name in the model.
@@ -393,8 +396,8 @@ type AuthorizeSecurityGroupIngressRequest struct {
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
 	ToPort                     *int64
-	DryRun                     *bool
 	TagSpecifications          []*TagSpecification
+	DryRun                     *bool
 }
 
 // AuthorizeSecurityGroupIngressResult is the structure of that name in the model.
@@ -405,22 +408,35 @@ type AuthorizeSecurityGroupIngressResult struct {
 
 // AvailabilityZone is the structure of that name in the model.
 type AvailabilityZone struct {
-	State              *string                    `xml:"zoneState"`
-	OptInStatus        *string                    `xml:"optInStatus"`
-	Messages           []*AvailabilityZoneMessage `xml:"messageSet>item"`
-	RegionName         *string                    `xml:"regionName"`
-	ZoneName           *string                    `xml:"zoneName"`
-	ZoneId             *string                    `xml:"zoneId"`
-	GroupName          *string                    `xml:"groupName"`
-	NetworkBorderGroup *string                    `xml:"networkBorderGroup"`
-	ZoneType           *string                    `xml:"zoneType"`
-	ParentZoneName     *string                    `xml:"parentZoneName"`
-	ParentZoneId       *string                    `xml:"parentZoneId"`
+	OptInStatus        *string                         `xml:"optInStatus"`
+	Messages           []*AvailabilityZoneMessage      `xml:"messageSet>item"`
+	RegionName         *string                         `xml:"regionName"`
+	ZoneName           *string                         `xml:"zoneName"`
+	ZoneId             *string                         `xml:"zoneId"`
+	GroupName          *string                         `xml:"groupName"`
+	NetworkBorderGroup *string                         `xml:"networkBorderGroup"`
+	ZoneType           *string                         `xml:"zoneType"`
+	ParentZoneName     *string                         `xml:"parentZoneName"`
+	ParentZoneId       *string                         `xml:"parentZoneId"`
+	GroupLongName      *string                         `xml:"groupLongName"`
+	Geography          []*AvailabilityZoneGeography    `xml:"geographySet>item"`
+	SubGeography       []*AvailabilityZoneSubGeography `xml:"subGeographySet>item"`
+	State              *string                         `xml:"zoneState"`
+}
+
+// AvailabilityZoneGeography is the structure of that name in the model.
+type AvailabilityZoneGeography struct {
+	Name *string `xml:"name"`
 }
 
 // AvailabilityZoneMessage is the structure of that name in the model.
 type AvailabilityZoneMessage struct {
 	Message *string `xml:"message"`
+}
+
+// AvailabilityZoneSubGeography is the structure of that name in the model.
+type AvailabilityZoneSubGeography struct {
+	Name *string `xml:"name"`
 }
 
 // AvailableCapacity is the structure of that name in the model.
@@ -441,17 +457,30 @@ type BaselineEbsBandwidthMbpsRequest struct {
 	Max *int64
 }
 
-// BlobAttributeValue is the structure of that name in the model.
-type BlobAttributeValue struct {
-	Value []byte
+// BaselinePerformanceFactors is the structure of that name in the model.
+type BaselinePerformanceFactors struct {
+	Cpu *CpuPerformanceFactor `xml:"cpu"`
 }
 
 // BlockDeviceMapping is the structure of that name in the model.
 type BlockDeviceMapping struct {
-	DeviceName  *string         `xml:"deviceName"`
-	VirtualName *string         `xml:"virtualName"`
 	Ebs         *EbsBlockDevice `xml:"ebs"`
 	NoDevice    *string         `xml:"noDevice"`
+	DeviceName  *string         `xml:"deviceName"`
+	VirtualName *string         `xml:"virtualName"`
+}
+
+// BlockDeviceMappingResponse is the structure of that name in the model.
+type BlockDeviceMappingResponse struct {
+	DeviceName  *string                 `xml:"deviceName"`
+	VirtualName *string                 `xml:"virtualName"`
+	Ebs         *EbsBlockDeviceResponse `xml:"ebs"`
+	NoDevice    *string                 `xml:"noDevice"`
+}
+
+// BlockPublicAccessStates is the structure of that name in the model.
+type BlockPublicAccessStates struct {
+	InternetGatewayBlockMode *string `xml:"internetGatewayBlockMode"`
 }
 
 // CancelCapacityReservationRequest is the structure of that name in the model.
@@ -535,36 +564,71 @@ type CancelledSpotInstanceRequest struct {
 
 // CapacityAllocation is the structure of that name in the model.
 type CapacityAllocation struct {
-	AllocationType *string `xml:"allocationType"`
-	Count          *int64  `xml:"count"`
+	AllocationType     *string                            `xml:"allocationType"`
+	Count              *int64                             `xml:"count"`
+	AllocationMetadata []*CapacityAllocationMetadataEntry `xml:"allocationMetadataList>item"`
+}
+
+// CapacityAllocationMetadataEntry is the structure of that name in the model.
+type CapacityAllocationMetadataEntry struct {
+	Key   *string `xml:"key"`
+	Value *string `xml:"value"`
 }
 
 // CapacityReservation is the structure of that name in the model.
 type CapacityReservation struct {
-	CapacityReservationId      *string               `xml:"capacityReservationId"`
-	OwnerId                    *string               `xml:"ownerId"`
-	CapacityReservationArn     *string               `xml:"capacityReservationArn"`
-	AvailabilityZoneId         *string               `xml:"availabilityZoneId"`
-	InstanceType               *string               `xml:"instanceType"`
-	InstancePlatform           *string               `xml:"instancePlatform"`
-	AvailabilityZone           *string               `xml:"availabilityZone"`
-	Tenancy                    *string               `xml:"tenancy"`
-	TotalInstanceCount         *int64                `xml:"totalInstanceCount"`
-	AvailableInstanceCount     *int64                `xml:"availableInstanceCount"`
-	EbsOptimized               *bool                 `xml:"ebsOptimized"`
-	EphemeralStorage           *bool                 `xml:"ephemeralStorage"`
-	State                      *string               `xml:"state"`
-	StartDate                  *time.Time            `xml:"startDate"`
-	EndDate                    *time.Time            `xml:"endDate"`
-	EndDateType                *string               `xml:"endDateType"`
-	InstanceMatchCriteria      *string               `xml:"instanceMatchCriteria"`
-	CreateDate                 *time.Time            `xml:"createDate"`
-	Tags                       []*Tag                `xml:"tagSet>item"`
-	OutpostArn                 *string               `xml:"outpostArn"`
-	CapacityReservationFleetId *string               `xml:"capacityReservationFleetId"`
-	PlacementGroupArn          *string               `xml:"placementGroupArn"`
-	CapacityAllocations        []*CapacityAllocation `xml:"capacityAllocationSet>item"`
-	ReservationType            *string               `xml:"reservationType"`
+	CapacityReservationId           *string                               `xml:"capacityReservationId"`
+	OwnerId                         *string                               `xml:"ownerId"`
+	CapacityReservationArn          *string                               `xml:"capacityReservationArn"`
+	AvailabilityZoneId              *string                               `xml:"availabilityZoneId"`
+	InstanceType                    *string                               `xml:"instanceType"`
+	InstancePlatform                *string                               `xml:"instancePlatform"`
+	AvailabilityZone                *string                               `xml:"availabilityZone"`
+	Tenancy                         *string                               `xml:"tenancy"`
+	TotalInstanceCount              *int64                                `xml:"totalInstanceCount"`
+	AvailableInstanceCount          *int64                                `xml:"availableInstanceCount"`
+	EbsOptimized                    *bool                                 `xml:"ebsOptimized"`
+	EphemeralStorage                *bool                                 `xml:"ephemeralStorage"`
+	State                           *string                               `xml:"state"`
+	StartDate                       *time.Time                            `xml:"startDate"`
+	EndDate                         *time.Time                            `xml:"endDate"`
+	EndDateType                     *string                               `xml:"endDateType"`
+	InstanceMatchCriteria           *string                               `xml:"instanceMatchCriteria"`
+	CreateDate                      *time.Time                            `xml:"createDate"`
+	Tags                            []*Tag                                `xml:"tagSet>item"`
+	OutpostArn                      *string                               `xml:"outpostArn"`
+	CapacityReservationFleetId      *string                               `xml:"capacityReservationFleetId"`
+	PlacementGroupArn               *string                               `xml:"placementGroupArn"`
+	CapacityAllocations             []*CapacityAllocation                 `xml:"capacityAllocationSet>item"`
+	ReservationType                 *string                               `xml:"reservationType"`
+	UnusedReservationBillingOwnerId *string                               `xml:"unusedReservationBillingOwnerId"`
+	CommitmentInfo                  *CapacityReservationCommitmentInfo    `xml:"commitmentInfo"`
+	DeliveryPreference              *string                               `xml:"deliveryPreference"`
+	CapacityBlockId                 *string                               `xml:"capacityBlockId"`
+	Interruptible                   *bool                                 `xml:"interruptible"`
+	InterruptibleCapacityAllocation *InterruptibleCapacityAllocation      `xml:"interruptibleCapacityAllocation"`
+	InterruptionInfo                *InterruptionInfo                     `xml:"interruptionInfo"`
+	AdjustmentStatus                *string                               `xml:"adjustmentStatus"`
+	AdjustmentDetails               *CapacityReservationAdjustmentDetails `xml:"adjustmentDetails"`
+	OriginalStartDate               *time.Time                            `xml:"originalStartDate"`
+	ZeroSizePreference              *string                               `xml:"zeroSizePreference"`
+	LaunchStatus                    *string                               `xml:"launchStatus"`
+}
+
+// CapacityReservationAdjustmentDetails is the structure of that name in the model.
+type CapacityReservationAdjustmentDetails struct {
+	StartDate          *time.Time `xml:"startDate"`
+	EndDate            *time.Time `xml:"endDate"`
+	CommitmentEndDate  *time.Time `xml:"commitmentEndDate"`
+	EndDateType        *string    `xml:"endDateType"`
+	CommitmentDuration *int64     `xml:"commitmentDuration"`
+}
+
+// CapacityReservationCommitmentInfo is the structure of that name in the model.
+type CapacityReservationCommitmentInfo struct {
+	CommittedInstanceCount *int64     `xml:"committedInstanceCount"`
+	CommitmentEndDate      *time.Time `xml:"commitmentEndDate"`
+	CommitmentDuration     *int64     `xml:"commitmentDuration"`
 }
 
 // CapacityReservationOptions is the structure of that name in the model.
@@ -662,9 +726,9 @@ type CopyImageRequest struct {
 	SourceImageId         *string
 	SourceRegion          *string
 	DestinationOutpostArn *string
-	DryRun                *bool
 	CopyImageTags         *bool
 	TagSpecifications     []*TagSpecification
+	DryRun                *bool
 }
 
 // CopyImageResult is the structure of that name in the model.
@@ -688,8 +752,8 @@ type CopySnapshotRequest struct {
 
 // CopySnapshotResult is the structure of that name in the model.
 type CopySnapshotResult struct {
-	SnapshotId *string `xml:"snapshotId"`
 	Tags       []*Tag  `xml:"tagSet>item"`
+	SnapshotId *string `xml:"snapshotId"`
 }
 
 // CpuOptions is the structure of that name in the model.
@@ -706,6 +770,11 @@ type CpuOptionsRequest struct {
 	ThreadsPerCore       *int64
 	AmdSevSnp            *string
 	NestedVirtualization *string
+}
+
+// CpuPerformanceFactor is the structure of that name in the model.
+type CpuPerformanceFactor struct {
+	References []*PerformanceFactorReference `xml:"referenceSet>item"`
 }
 
 // CreateCapacityReservationRequest is the structure of that name in the model.
@@ -796,6 +865,9 @@ type CreateFleetInstance struct {
 	InstanceIds                []string                            `xml:"instanceIds>item"`
 	InstanceType               *string                             `xml:"instanceType"`
 	Platform                   *string                             `xml:"platform"`
+	AvailabilityZoneId         *string                             `xml:"availabilityZoneId"`
+	AvailabilityZone           *string                             `xml:"availabilityZone"`
+	SubnetId                   *string                             `xml:"subnetId"`
 }
 
 // CreateFleetRequest is the structure of that name in the model.
@@ -850,13 +922,13 @@ type CreateFlowLogsResult struct {
 
 // CreateImageRequest is the structure of that name in the model.
 type CreateImageRequest struct {
-	BlockDeviceMappings []*BlockDeviceMapping
-	Description         *string
+	TagSpecifications   []*TagSpecification
 	DryRun              *bool
 	InstanceId          *string
 	Name                *string
+	Description         *string
 	NoReboot            *bool
-	TagSpecifications   []*TagSpecification
+	BlockDeviceMappings []*BlockDeviceMapping
 }
 
 // CreateImageResult is the structure of that name in the model.
@@ -894,10 +966,10 @@ type CreateInternetGatewayResult struct {
 // CreateKeyPairRequest is the structure of that name in the model.
 type CreateKeyPairRequest struct {
 	KeyName           *string
-	DryRun            *bool
 	KeyType           *string
 	TagSpecifications []*TagSpecification
 	KeyFormat         *string
+	DryRun            *bool
 }
 
 // CreateLaunchTemplateRequest is the structure of that name in the model.
@@ -972,24 +1044,24 @@ type CreateNatGatewayResult struct {
 
 // CreateNetworkAclEntryRequest is the structure of that name in the model.
 type CreateNetworkAclEntryRequest struct {
-	CidrBlock     *string
 	DryRun        *bool
-	Egress        *bool
-	IcmpTypeCode  *IcmpTypeCode
-	Ipv6CidrBlock *string
 	NetworkAclId  *string
-	PortRange     *PortRange
+	RuleNumber    *int64
 	Protocol      *string
 	RuleAction    *string
-	RuleNumber    *int64
+	Egress        *bool
+	CidrBlock     *string
+	Ipv6CidrBlock *string
+	IcmpTypeCode  *IcmpTypeCode
+	PortRange     *PortRange
 }
 
 // CreateNetworkAclRequest is the structure of that name in the model.
 type CreateNetworkAclRequest struct {
-	DryRun            *bool
-	VpcId             *string
 	TagSpecifications []*TagSpecification
 	ClientToken       *string
+	DryRun            *bool
+	VpcId             *string
 }
 
 // CreateNetworkAclResult is the structure of that name in the model.
@@ -1020,24 +1092,24 @@ type CreateNetworkInsightsPathResult struct {
 
 // CreateNetworkInterfaceRequest is the structure of that name in the model.
 type CreateNetworkInterfaceRequest struct {
-	Description                     *string
-	DryRun                          *bool
-	Groups                          []string
-	Ipv6AddressCount                *int64
-	Ipv6Addresses                   []*InstanceIpv6Address
-	PrivateIpAddress                *string
-	PrivateIpAddresses              []*PrivateIpAddressSpecification
-	SecondaryPrivateIpAddressCount  *int64
 	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest
 	Ipv4PrefixCount                 *int64
 	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest
 	Ipv6PrefixCount                 *int64
 	InterfaceType                   *string
-	SubnetId                        *string
 	TagSpecifications               []*TagSpecification
 	ClientToken                     *string
 	EnablePrimaryIpv6               *bool
 	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest
+	SubnetId                        *string
+	Description                     *string
+	PrivateIpAddress                *string
+	Groups                          []string
+	PrivateIpAddresses              []*PrivateIpAddressSpecification
+	SecondaryPrivateIpAddressCount  *int64
+	Ipv6Addresses                   []*InstanceIpv6Address
+	Ipv6AddressCount                *int64
+	DryRun                          *bool
 }
 
 // CreateNetworkInterfaceResult is the structure of that name in the model.
@@ -1048,12 +1120,12 @@ type CreateNetworkInterfaceResult struct {
 
 // CreatePlacementGroupRequest is the structure of that name in the model.
 type CreatePlacementGroupRequest struct {
-	DryRun            *bool
-	GroupName         *string
-	Strategy          *string
 	PartitionCount    *int64
 	TagSpecifications []*TagSpecification
 	SpreadLevel       *string
+	DryRun            *bool
+	GroupName         *string
+	Strategy          *string
 }
 
 // CreatePlacementGroupResult is the structure of that name in the model.
@@ -1079,22 +1151,22 @@ type CreateReplaceRootVolumeTaskResult struct {
 
 // CreateRouteRequest is the structure of that name in the model.
 type CreateRouteRequest struct {
-	DestinationCidrBlock        *string
-	DestinationIpv6CidrBlock    *string
 	DestinationPrefixListId     *string
-	DryRun                      *bool
 	VpcEndpointId               *string
-	EgressOnlyInternetGatewayId *string
-	GatewayId                   *string
-	InstanceId                  *string
-	NatGatewayId                *string
 	TransitGatewayId            *string
 	LocalGatewayId              *string
 	CarrierGatewayId            *string
-	NetworkInterfaceId          *string
-	RouteTableId                *string
-	VpcPeeringConnectionId      *string
 	CoreNetworkArn              *string
+	DryRun                      *bool
+	RouteTableId                *string
+	DestinationCidrBlock        *string
+	GatewayId                   *string
+	DestinationIpv6CidrBlock    *string
+	EgressOnlyInternetGatewayId *string
+	InstanceId                  *string
+	NetworkInterfaceId          *string
+	VpcPeeringConnectionId      *string
+	NatGatewayId                *string
 }
 
 // CreateRouteResult is the structure of that name in the model.
@@ -1104,10 +1176,10 @@ type CreateRouteResult struct {
 
 // CreateRouteTableRequest is the structure of that name in the model.
 type CreateRouteTableRequest struct {
-	DryRun            *bool
-	VpcId             *string
 	TagSpecifications []*TagSpecification
 	ClientToken       *string
+	DryRun            *bool
+	VpcId             *string
 }
 
 // CreateRouteTableResult is the structure of that name in the model.
@@ -1180,12 +1252,12 @@ type CreateSubnetRequest struct {
 	Ipv6CidrBlock      *string
 	OutpostArn         *string
 	VpcId              *string
-	DryRun             *bool
 	Ipv6Native         *bool
 	Ipv4IpamPoolId     *string
 	Ipv4NetmaskLength  *int64
 	Ipv6IpamPoolId     *string
 	Ipv6NetmaskLength  *int64
+	DryRun             *bool
 }
 
 // CreateSubnetResult is the structure of that name in the model.
@@ -1202,8 +1274,8 @@ type CreateTagsRequest struct {
 
 // CreateVolumePermission is the structure of that name in the model.
 type CreateVolumePermission struct {
-	Group  *string `xml:"group"`
 	UserId *string `xml:"userId"`
+	Group  *string `xml:"group"`
 }
 
 // CreateVolumePermissionModifications is the structure of that name in the model.
@@ -1222,21 +1294,21 @@ type CreateVolumeRequest struct {
 	Size               *int64
 	SnapshotId         *string
 	VolumeType         *string
-	DryRun             *bool
 	TagSpecifications  []*TagSpecification
 	MultiAttachEnabled *bool
 	Throughput         *int64
 	ClientToken        *string
+	DryRun             *bool
 }
 
 // CreateVpcPeeringConnectionRequest is the structure of that name in the model.
 type CreateVpcPeeringConnectionRequest struct {
-	DryRun            *bool
-	PeerOwnerId       *string
-	PeerVpcId         *string
-	VpcId             *string
 	PeerRegion        *string
 	TagSpecifications []*TagSpecification
+	DryRun            *bool
+	VpcId             *string
+	PeerVpcId         *string
+	PeerOwnerId       *string
 }
 
 // CreateVpcPeeringConnectionResult is the structure of that name in the model.
@@ -1247,17 +1319,17 @@ type CreateVpcPeeringConnectionResult struct {
 // CreateVpcRequest is the structure of that name in the model.
 type CreateVpcRequest struct {
 	CidrBlock                       *string
-	AmazonProvidedIpv6CidrBlock     *bool
 	Ipv6Pool                        *string
 	Ipv6CidrBlock                   *string
 	Ipv4IpamPoolId                  *string
 	Ipv4NetmaskLength               *int64
 	Ipv6IpamPoolId                  *string
 	Ipv6NetmaskLength               *int64
-	DryRun                          *bool
-	InstanceTenancy                 *string
 	Ipv6CidrBlockNetworkBorderGroup *string
 	TagSpecifications               []*TagSpecification
+	DryRun                          *bool
+	InstanceTenancy                 *string
+	AmazonProvidedIpv6CidrBlock     *bool
 }
 
 // CreateVpcResult is the structure of that name in the model.
@@ -1270,6 +1342,11 @@ type CreationDateCondition struct {
 	MaximumDaysSinceCreated *int64 `xml:"maximumDaysSinceCreated"`
 }
 
+// CreationDateConditionRequest is the structure of that name in the model.
+type CreationDateConditionRequest struct {
+	MaximumDaysSinceCreated *int64
+}
+
 // CreditSpecification is the structure of that name in the model.
 type CreditSpecification struct {
 	CpuCredits *string `xml:"cpuCredits"`
@@ -1278,6 +1355,13 @@ type CreditSpecification struct {
 // CreditSpecificationRequest is the structure of that name in the model.
 type CreditSpecificationRequest struct {
 	CpuCredits *string
+}
+
+// DefaultConnectionTrackingConfiguration is the structure of that name in the model.
+type DefaultConnectionTrackingConfiguration struct {
+	DefaultTcpEstablishedTimeout *int64 `xml:"defaultTcpEstablishedTimeout"`
+	DefaultUdpTimeout            *int64 `xml:"defaultUdpTimeout"`
+	DefaultUdpStreamTimeout      *int64 `xml:"defaultUdpStreamTimeout"`
 }
 
 // DeleteDhcpOptionsRequest is the structure of that name in the model.
@@ -1436,9 +1520,9 @@ type DeleteNatGatewayResult struct {
 // DeleteNetworkAclEntryRequest is the structure of that name in the model.
 type DeleteNetworkAclEntryRequest struct {
 	DryRun       *bool
-	Egress       *bool
 	NetworkAclId *string
 	RuleNumber   *int64
+	Egress       *bool
 }
 
 // DeleteNetworkAclRequest is the structure of that name in the model.
@@ -1483,11 +1567,11 @@ type DeletePlacementGroupRequest struct {
 
 // DeleteRouteRequest is the structure of that name in the model.
 type DeleteRouteRequest struct {
-	DestinationCidrBlock     *string
-	DestinationIpv6CidrBlock *string
 	DestinationPrefixListId  *string
 	DryRun                   *bool
 	RouteTableId             *string
+	DestinationCidrBlock     *string
+	DestinationIpv6CidrBlock *string
 }
 
 // DeleteRouteTableRequest is the structure of that name in the model.
@@ -1501,6 +1585,12 @@ type DeleteSecurityGroupRequest struct {
 	GroupId   *string
 	GroupName *string
 	DryRun    *bool
+}
+
+// DeleteSecurityGroupResult is the structure of that name in the model.
+type DeleteSecurityGroupResult struct {
+	Return  *bool   `xml:"return"`
+	GroupId *string `xml:"groupId"`
 }
 
 // DeleteSnapshotRequest is the structure of that name in the model.
@@ -1567,11 +1657,16 @@ type DeprecationTimeCondition struct {
 	MaximumDaysSinceDeprecated *int64 `xml:"maximumDaysSinceDeprecated"`
 }
 
+// DeprecationTimeConditionRequest is the structure of that name in the model.
+type DeprecationTimeConditionRequest struct {
+	MaximumDaysSinceDeprecated *int64
+}
+
 // DeregisterImageRequest is the structure of that name in the model.
 type DeregisterImageRequest struct {
 	ImageId                   *string
-	DryRun                    *bool
 	DeleteAssociatedSnapshots *bool
+	DryRun                    *bool
 }
 
 // DeregisterImageResult is the structure of that name in the model.
@@ -1582,8 +1677,8 @@ type DeregisterImageResult struct {
 
 // DescribeAccountAttributesRequest is the structure of that name in the model.
 type DescribeAccountAttributesRequest struct {
-	AttributeNames []string
 	DryRun         *bool
+	AttributeNames []string
 }
 
 // DescribeAccountAttributesResult is the structure of that name in the model.
@@ -1608,10 +1703,10 @@ type DescribeAddressesAttributeResult struct {
 
 // DescribeAddressesRequest is the structure of that name in the model.
 type DescribeAddressesRequest struct {
-	Filters       []*Filter
 	PublicIps     []string
-	AllocationIds []string
 	DryRun        *bool
+	Filters       []*Filter
+	AllocationIds []string
 }
 
 // DescribeAddressesResult is the structure of that name in the model.
@@ -1621,11 +1716,11 @@ type DescribeAddressesResult struct {
 
 // DescribeAvailabilityZonesRequest is the structure of that name in the model.
 type DescribeAvailabilityZonesRequest struct {
-	Filters              []*Filter
 	ZoneNames            []string
 	ZoneIds              []string
 	AllAvailabilityZones *bool
 	DryRun               *bool
+	Filters              []*Filter
 }
 
 // DescribeAvailabilityZonesResult is the structure of that name in the model.
@@ -1651,16 +1746,16 @@ type DescribeCapacityReservationsResult struct {
 // DescribeDhcpOptionsRequest is the structure of that name in the model.
 type DescribeDhcpOptionsRequest struct {
 	DhcpOptionsIds []string
-	Filters        []*Filter
-	DryRun         *bool
 	NextToken      *string
 	MaxResults     *int64
+	DryRun         *bool
+	Filters        []*Filter
 }
 
 // DescribeDhcpOptionsResult is the structure of that name in the model.
 type DescribeDhcpOptionsResult struct {
-	DhcpOptions []*DhcpOptions `xml:"dhcpOptionsSet>item"`
 	NextToken   *string        `xml:"nextToken"`
+	DhcpOptions []*DhcpOptions `xml:"dhcpOptionsSet>item"`
 }
 
 // DescribeEgressOnlyInternetGatewaysRequest is the structure of that name in the model.
@@ -1725,6 +1820,7 @@ type DescribeFastLaunchImagesSuccessItem struct {
 type DescribeFastSnapshotRestoreSuccessItem struct {
 	SnapshotId            *string    `xml:"snapshotId"`
 	AvailabilityZone      *string    `xml:"availabilityZone"`
+	AvailabilityZoneId    *string    `xml:"availabilityZoneId"`
 	State                 *string    `xml:"state"`
 	StateTransitionReason *string    `xml:"stateTransitionReason"`
 	OwnerId               *string    `xml:"ownerId"`
@@ -1815,10 +1911,10 @@ type DescribeFlowLogsResult struct {
 
 // DescribeHostsRequest is the structure of that name in the model.
 type DescribeHostsRequest struct {
-	Filter     []*Filter
 	HostIds    []string
-	MaxResults *int64
 	NextToken  *string
+	MaxResults *int64
+	Filter     []*Filter
 }
 
 // DescribeHostsResult is the structure of that name in the model.
@@ -1851,20 +1947,20 @@ type DescribeImageAttributeRequest struct {
 // DescribeImagesRequest is the structure of that name in the model.
 type DescribeImagesRequest struct {
 	ExecutableUsers   []string
-	Filters           []*Filter
 	ImageIds          []string
 	Owners            []string
 	IncludeDeprecated *bool
 	IncludeDisabled   *bool
-	DryRun            *bool
 	MaxResults        *int64
 	NextToken         *string
+	DryRun            *bool
+	Filters           []*Filter
 }
 
 // DescribeImagesResult is the structure of that name in the model.
 type DescribeImagesResult struct {
-	Images    []*Image `xml:"imagesSet>item"`
 	NextToken *string  `xml:"nextToken"`
+	Images    []*Image `xml:"imagesSet>item"`
 }
 
 // DescribeImportImageTasksRequest is the structure of that name in the model.
@@ -1899,9 +1995,9 @@ type DescribeImportSnapshotTasksResult struct {
 
 // DescribeInstanceAttributeRequest is the structure of that name in the model.
 type DescribeInstanceAttributeRequest struct {
-	Attribute  *string
 	DryRun     *bool
 	InstanceId *string
+	Attribute  *string
 }
 
 // DescribeInstanceConnectEndpointsRequest is the structure of that name in the model.
@@ -1936,12 +2032,13 @@ type DescribeInstanceCreditSpecificationsResult struct {
 
 // DescribeInstanceStatusRequest is the structure of that name in the model.
 type DescribeInstanceStatusRequest struct {
-	Filters             []*Filter
-	InstanceIds         []string
-	MaxResults          *int64
-	NextToken           *string
-	DryRun              *bool
-	IncludeAllInstances *bool
+	InstanceIds             []string
+	MaxResults              *int64
+	NextToken               *string
+	IncludeManagedResources *bool
+	DryRun                  *bool
+	Filters                 []*Filter
+	IncludeAllInstances     *bool
 }
 
 // DescribeInstanceStatusResult is the structure of that name in the model.
@@ -1983,11 +2080,12 @@ type DescribeInstanceTypeOfferingsResult struct {
 
 // DescribeInstanceTypesRequest is the structure of that name in the model.
 type DescribeInstanceTypesRequest struct {
-	DryRun        *bool
-	InstanceTypes []string
-	Filters       []*Filter
-	MaxResults    *int64
-	NextToken     *string
+	DryRun                     *bool
+	InstanceTypes              []string
+	Filters                    []*Filter
+	MaxResults                 *int64
+	NextToken                  *string
+	IncludeUnsupportedInRegion *bool
 }
 
 // DescribeInstanceTypesResult is the structure of that name in the model.
@@ -1998,26 +2096,27 @@ type DescribeInstanceTypesResult struct {
 
 // DescribeInstancesRequest is the structure of that name in the model.
 type DescribeInstancesRequest struct {
-	Filters     []*Filter
-	InstanceIds []string
-	DryRun      *bool
-	MaxResults  *int64
-	NextToken   *string
+	InstanceIds             []string
+	IncludeManagedResources *bool
+	DryRun                  *bool
+	Filters                 []*Filter
+	NextToken               *string
+	MaxResults              *int64
 }
 
 // DescribeInstancesResult is the structure of that name in the model.
 type DescribeInstancesResult struct {
-	Reservations []*Reservation `xml:"reservationSet>item"`
 	NextToken    *string        `xml:"nextToken"`
+	Reservations []*Reservation `xml:"reservationSet>item"`
 }
 
 // DescribeInternetGatewaysRequest is the structure of that name in the model.
 type DescribeInternetGatewaysRequest struct {
-	Filters            []*Filter
-	DryRun             *bool
-	InternetGatewayIds []string
 	NextToken          *string
 	MaxResults         *int64
+	DryRun             *bool
+	InternetGatewayIds []string
+	Filters            []*Filter
 }
 
 // DescribeInternetGatewaysResult is the structure of that name in the model.
@@ -2028,11 +2127,11 @@ type DescribeInternetGatewaysResult struct {
 
 // DescribeKeyPairsRequest is the structure of that name in the model.
 type DescribeKeyPairsRequest struct {
-	Filters          []*Filter
 	KeyNames         []string
 	KeyPairIds       []string
-	DryRun           *bool
 	IncludePublicKey *bool
+	DryRun           *bool
+	Filters          []*Filter
 }
 
 // DescribeKeyPairsResult is the structure of that name in the model.
@@ -2042,16 +2141,17 @@ type DescribeKeyPairsResult struct {
 
 // DescribeLaunchTemplateVersionsRequest is the structure of that name in the model.
 type DescribeLaunchTemplateVersionsRequest struct {
-	DryRun             *bool
-	LaunchTemplateId   *string
-	LaunchTemplateName *string
-	Versions           []string
-	MinVersion         *string
-	MaxVersion         *string
-	NextToken          *string
-	MaxResults         *int64
-	Filters            []*Filter
-	ResolveAlias       *bool
+	DryRun                  *bool
+	LaunchTemplateId        *string
+	LaunchTemplateName      *string
+	Versions                []string
+	MinVersion              *string
+	MaxVersion              *string
+	NextToken               *string
+	MaxResults              *int64
+	Filters                 []*Filter
+	ResolveAlias            *bool
+	IncludeManagedResources *bool
 }
 
 // DescribeLaunchTemplateVersionsResult is the structure of that name in the model.
@@ -2062,12 +2162,13 @@ type DescribeLaunchTemplateVersionsResult struct {
 
 // DescribeLaunchTemplatesRequest is the structure of that name in the model.
 type DescribeLaunchTemplatesRequest struct {
-	DryRun              *bool
-	LaunchTemplateIds   []string
-	LaunchTemplateNames []string
-	Filters             []*Filter
-	NextToken           *string
-	MaxResults          *int64
+	DryRun                  *bool
+	LaunchTemplateIds       []string
+	LaunchTemplateNames     []string
+	Filters                 []*Filter
+	NextToken               *string
+	MaxResults              *int64
+	IncludeManagedResources *bool
 }
 
 // DescribeLaunchTemplatesResult is the structure of that name in the model.
@@ -2123,11 +2224,11 @@ type DescribeNatGatewaysResult struct {
 
 // DescribeNetworkAclsRequest is the structure of that name in the model.
 type DescribeNetworkAclsRequest struct {
-	Filters       []*Filter
-	DryRun        *bool
-	NetworkAclIds []string
 	NextToken     *string
 	MaxResults    *int64
+	DryRun        *bool
+	NetworkAclIds []string
+	Filters       []*Filter
 }
 
 // DescribeNetworkAclsResult is the structure of that name in the model.
@@ -2171,9 +2272,9 @@ type DescribeNetworkInsightsPathsResult struct {
 
 // DescribeNetworkInterfaceAttributeRequest is the structure of that name in the model.
 type DescribeNetworkInterfaceAttributeRequest struct {
-	Attribute          *string
 	DryRun             *bool
 	NetworkInterfaceId *string
+	Attribute          *string
 }
 
 // DescribeNetworkInterfaceAttributeResult is the structure of that name in the model.
@@ -2188,11 +2289,12 @@ type DescribeNetworkInterfaceAttributeResult struct {
 
 // DescribeNetworkInterfacesRequest is the structure of that name in the model.
 type DescribeNetworkInterfacesRequest struct {
-	Filters             []*Filter
-	DryRun              *bool
-	NetworkInterfaceIds []string
-	NextToken           *string
-	MaxResults          *int64
+	NextToken               *string
+	MaxResults              *int64
+	IncludeManagedResources *bool
+	DryRun                  *bool
+	NetworkInterfaceIds     []string
+	Filters                 []*Filter
 }
 
 // DescribeNetworkInterfacesResult is the structure of that name in the model.
@@ -2203,10 +2305,10 @@ type DescribeNetworkInterfacesResult struct {
 
 // DescribePlacementGroupsRequest is the structure of that name in the model.
 type DescribePlacementGroupsRequest struct {
-	Filters    []*Filter
+	GroupIds   []string
 	DryRun     *bool
 	GroupNames []string
-	GroupIds   []string
+	Filters    []*Filter
 }
 
 // DescribePlacementGroupsResult is the structure of that name in the model.
@@ -2231,10 +2333,10 @@ type DescribePrefixListsResult struct {
 
 // DescribeRegionsRequest is the structure of that name in the model.
 type DescribeRegionsRequest struct {
-	Filters     []*Filter
 	RegionNames []string
-	DryRun      *bool
 	AllRegions  *bool
+	DryRun      *bool
+	Filters     []*Filter
 }
 
 // DescribeRegionsResult is the structure of that name in the model.
@@ -2259,11 +2361,11 @@ type DescribeReplaceRootVolumeTasksResult struct {
 
 // DescribeRouteTablesRequest is the structure of that name in the model.
 type DescribeRouteTablesRequest struct {
-	Filters       []*Filter
-	DryRun        *bool
-	RouteTableIds []string
 	NextToken     *string
 	MaxResults    *int64
+	DryRun        *bool
+	RouteTableIds []string
+	Filters       []*Filter
 }
 
 // DescribeRouteTablesResult is the structure of that name in the model.
@@ -2300,18 +2402,18 @@ type DescribeSecurityGroupRulesResult struct {
 
 // DescribeSecurityGroupsRequest is the structure of that name in the model.
 type DescribeSecurityGroupsRequest struct {
-	Filters    []*Filter
 	GroupIds   []string
 	GroupNames []string
-	DryRun     *bool
 	NextToken  *string
 	MaxResults *int64
+	DryRun     *bool
+	Filters    []*Filter
 }
 
 // DescribeSecurityGroupsResult is the structure of that name in the model.
 type DescribeSecurityGroupsResult struct {
-	SecurityGroups []*SecurityGroup `xml:"securityGroupInfo>item"`
 	NextToken      *string          `xml:"nextToken"`
+	SecurityGroups []*SecurityGroup `xml:"securityGroupInfo>item"`
 }
 
 // DescribeSnapshotAttributeRequest is the structure of that name in the model.
@@ -2323,9 +2425,9 @@ type DescribeSnapshotAttributeRequest struct {
 
 // DescribeSnapshotAttributeResult is the structure of that name in the model.
 type DescribeSnapshotAttributeResult struct {
-	CreateVolumePermissions []*CreateVolumePermission `xml:"createVolumePermission>item"`
 	ProductCodes            []*ProductCode            `xml:"productCodes>item"`
 	SnapshotId              *string                   `xml:"snapshotId"`
+	CreateVolumePermissions []*CreateVolumePermission `xml:"createVolumePermission>item"`
 }
 
 // DescribeSnapshotTierStatusRequest is the structure of that name in the model.
@@ -2344,27 +2446,27 @@ type DescribeSnapshotTierStatusResult struct {
 
 // DescribeSnapshotsRequest is the structure of that name in the model.
 type DescribeSnapshotsRequest struct {
-	Filters             []*Filter
 	MaxResults          *int64
 	NextToken           *string
 	OwnerIds            []string
 	RestorableByUserIds []string
 	SnapshotIds         []string
 	DryRun              *bool
+	Filters             []*Filter
 }
 
 // DescribeSnapshotsResult is the structure of that name in the model.
 type DescribeSnapshotsResult struct {
-	Snapshots []*Snapshot `xml:"snapshotSet>item"`
 	NextToken *string     `xml:"nextToken"`
+	Snapshots []*Snapshot `xml:"snapshotSet>item"`
 }
 
 // DescribeSpotFleetInstancesRequest is the structure of that name in the model.
 type DescribeSpotFleetInstancesRequest struct {
 	DryRun             *bool
-	MaxResults         *int64
-	NextToken          *string
 	SpotFleetRequestId *string
+	NextToken          *string
+	MaxResults         *int64
 }
 
 // DescribeSpotFleetInstancesResponse is the structure of that name in the model.
@@ -2377,9 +2479,9 @@ type DescribeSpotFleetInstancesResponse struct {
 // DescribeSpotFleetRequestsRequest is the structure of that name in the model.
 type DescribeSpotFleetRequestsRequest struct {
 	DryRun              *bool
-	MaxResults          *int64
-	NextToken           *string
 	SpotFleetRequestIds []string
+	NextToken           *string
+	MaxResults          *int64
 }
 
 // DescribeSpotFleetRequestsResponse is the structure of that name in the model.
@@ -2390,11 +2492,11 @@ type DescribeSpotFleetRequestsResponse struct {
 
 // DescribeSpotInstanceRequestsRequest is the structure of that name in the model.
 type DescribeSpotInstanceRequestsRequest struct {
-	Filters                []*Filter
-	DryRun                 *bool
-	SpotInstanceRequestIds []string
 	NextToken              *string
 	MaxResults             *int64
+	DryRun                 *bool
+	SpotInstanceRequestIds []string
+	Filters                []*Filter
 }
 
 // DescribeSpotInstanceRequestsResult is the structure of that name in the model.
@@ -2405,15 +2507,15 @@ type DescribeSpotInstanceRequestsResult struct {
 
 // DescribeSpotPriceHistoryRequest is the structure of that name in the model.
 type DescribeSpotPriceHistoryRequest struct {
-	Filters             []*Filter
-	AvailabilityZone    *string
 	DryRun              *bool
+	StartTime           *time.Time
 	EndTime             *time.Time
 	InstanceTypes       []string
+	ProductDescriptions []string
+	Filters             []*Filter
+	AvailabilityZone    *string
 	MaxResults          *int64
 	NextToken           *string
-	ProductDescriptions []string
-	StartTime           *time.Time
 }
 
 // DescribeSpotPriceHistoryResult is the structure of that name in the model.
@@ -2440,15 +2542,15 @@ type DescribeStaleSecurityGroupsResult struct {
 type DescribeSubnetsRequest struct {
 	Filters    []*Filter
 	SubnetIds  []string
-	DryRun     *bool
 	NextToken  *string
 	MaxResults *int64
+	DryRun     *bool
 }
 
 // DescribeSubnetsResult is the structure of that name in the model.
 type DescribeSubnetsResult struct {
-	Subnets   []*Subnet `xml:"subnetSet>item"`
 	NextToken *string   `xml:"nextToken"`
+	Subnets   []*Subnet `xml:"subnetSet>item"`
 }
 
 // DescribeTagsRequest is the structure of that name in the model.
@@ -2481,11 +2583,12 @@ type DescribeVolumeAttributeResult struct {
 
 // DescribeVolumeStatusRequest is the structure of that name in the model.
 type DescribeVolumeStatusRequest struct {
-	Filters    []*Filter
-	MaxResults *int64
-	NextToken  *string
-	VolumeIds  []string
-	DryRun     *bool
+	MaxResults              *int64
+	NextToken               *string
+	VolumeIds               []string
+	IncludeManagedResources *bool
+	DryRun                  *bool
+	Filters                 []*Filter
 }
 
 // DescribeVolumeStatusResult is the structure of that name in the model.
@@ -2496,32 +2599,34 @@ type DescribeVolumeStatusResult struct {
 
 // DescribeVolumesModificationsRequest is the structure of that name in the model.
 type DescribeVolumesModificationsRequest struct {
-	DryRun     *bool
-	VolumeIds  []string
-	Filters    []*Filter
-	NextToken  *string
-	MaxResults *int64
+	DryRun                  *bool
+	VolumeIds               []string
+	Filters                 []*Filter
+	NextToken               *string
+	MaxResults              *int64
+	IncludeManagedResources *bool
 }
 
 // DescribeVolumesModificationsResult is the structure of that name in the model.
 type DescribeVolumesModificationsResult struct {
-	VolumesModifications []*VolumeModification `xml:"volumeModificationSet>item"`
 	NextToken            *string               `xml:"nextToken"`
+	VolumesModifications []*VolumeModification `xml:"volumeModificationSet>item"`
 }
 
 // DescribeVolumesRequest is the structure of that name in the model.
 type DescribeVolumesRequest struct {
-	Filters    []*Filter
-	VolumeIds  []string
-	DryRun     *bool
-	MaxResults *int64
-	NextToken  *string
+	VolumeIds               []string
+	IncludeManagedResources *bool
+	DryRun                  *bool
+	Filters                 []*Filter
+	NextToken               *string
+	MaxResults              *int64
 }
 
 // DescribeVolumesResult is the structure of that name in the model.
 type DescribeVolumesResult struct {
-	Volumes   []*Volume `xml:"volumeSet>item"`
 	NextToken *string   `xml:"nextToken"`
+	Volumes   []*Volume `xml:"volumeSet>item"`
 }
 
 // DescribeVpcAttributeRequest is the structure of that name in the model.
@@ -2533,19 +2638,19 @@ type DescribeVpcAttributeRequest struct {
 
 // DescribeVpcAttributeResult is the structure of that name in the model.
 type DescribeVpcAttributeResult struct {
-	VpcId                            *string                `xml:"vpcId"`
 	EnableDnsHostnames               *AttributeBooleanValue `xml:"enableDnsHostnames"`
 	EnableDnsSupport                 *AttributeBooleanValue `xml:"enableDnsSupport"`
 	EnableNetworkAddressUsageMetrics *AttributeBooleanValue `xml:"enableNetworkAddressUsageMetrics"`
+	VpcId                            *string                `xml:"vpcId"`
 }
 
 // DescribeVpcPeeringConnectionsRequest is the structure of that name in the model.
 type DescribeVpcPeeringConnectionsRequest struct {
-	Filters                 []*Filter
-	DryRun                  *bool
-	VpcPeeringConnectionIds []string
 	NextToken               *string
 	MaxResults              *int64
+	DryRun                  *bool
+	VpcPeeringConnectionIds []string
+	Filters                 []*Filter
 }
 
 // DescribeVpcPeeringConnectionsResult is the structure of that name in the model.
@@ -2558,15 +2663,15 @@ type DescribeVpcPeeringConnectionsResult struct {
 type DescribeVpcsRequest struct {
 	Filters    []*Filter
 	VpcIds     []string
-	DryRun     *bool
 	NextToken  *string
 	MaxResults *int64
+	DryRun     *bool
 }
 
 // DescribeVpcsResult is the structure of that name in the model.
 type DescribeVpcsResult struct {
-	Vpcs      []*Vpc  `xml:"vpcSet>item"`
 	NextToken *string `xml:"nextToken"`
+	Vpcs      []*Vpc  `xml:"vpcSet>item"`
 }
 
 // DestinationOptionsRequest is the structure of that name in the model.
@@ -2592,8 +2697,8 @@ type DetachInternetGatewayRequest struct {
 
 // DetachNetworkInterfaceRequest is the structure of that name in the model.
 type DetachNetworkInterfaceRequest struct {
-	AttachmentId *string
 	DryRun       *bool
+	AttachmentId *string
 	Force        *bool
 }
 
@@ -2614,10 +2719,10 @@ type DhcpConfiguration struct {
 
 // DhcpOptions is the structure of that name in the model.
 type DhcpOptions struct {
-	DhcpConfigurations []*DhcpConfiguration `xml:"dhcpConfigurationSet>item"`
-	DhcpOptionsId      *string              `xml:"dhcpOptionsId"`
 	OwnerId            *string              `xml:"ownerId"`
 	Tags               []*Tag               `xml:"tagSet>item"`
+	DhcpOptionsId      *string              `xml:"dhcpOptionsId"`
+	DhcpConfigurations []*DhcpConfiguration `xml:"dhcpConfigurationSet>item"`
 }
 
 // DisableAllowedImagesSettingsRequest is the structure of that name in the model.
@@ -2674,14 +2779,16 @@ type DisableFastSnapshotRestoreStateError struct {
 
 // DisableFastSnapshotRestoreStateErrorItem is the structure of that name in the model.
 type DisableFastSnapshotRestoreStateErrorItem struct {
-	AvailabilityZone *string                               `xml:"availabilityZone"`
-	Error            *DisableFastSnapshotRestoreStateError `xml:"error"`
+	AvailabilityZone   *string                               `xml:"availabilityZone"`
+	AvailabilityZoneId *string                               `xml:"availabilityZoneId"`
+	Error              *DisableFastSnapshotRestoreStateError `xml:"error"`
 }
 
 // DisableFastSnapshotRestoreSuccessItem is the structure of that name in the model.
 type DisableFastSnapshotRestoreSuccessItem struct {
 	SnapshotId            *string    `xml:"snapshotId"`
 	AvailabilityZone      *string    `xml:"availabilityZone"`
+	AvailabilityZoneId    *string    `xml:"availabilityZoneId"`
 	State                 *string    `xml:"state"`
 	StateTransitionReason *string    `xml:"stateTransitionReason"`
 	OwnerId               *string    `xml:"ownerId"`
@@ -2778,8 +2885,8 @@ type DisassociateIamInstanceProfileResult struct {
 
 // DisassociateRouteTableRequest is the structure of that name in the model.
 type DisassociateRouteTableRequest struct {
-	AssociationId *string
 	DryRun        *bool
+	AssociationId *string
 }
 
 // DisassociateVpcCidrBlockRequest is the structure of that name in the model.
@@ -2803,39 +2910,72 @@ type DiskInfo struct {
 
 // EbsBlockDevice is the structure of that name in the model.
 type EbsBlockDevice struct {
+	DeleteOnTermination      *bool   `xml:"deleteOnTermination"`
+	Iops                     *int64  `xml:"iops"`
+	SnapshotId               *string `xml:"snapshotId"`
+	VolumeSize               *int64  `xml:"volumeSize"`
+	VolumeType               *string `xml:"volumeType"`
+	KmsKeyId                 *string `xml:"kmsKeyId"`
+	Throughput               *int64  `xml:"throughput"`
+	OutpostArn               *string `xml:"outpostArn"`
+	AvailabilityZone         *string `xml:"availabilityZone"`
+	Encrypted                *bool   `xml:"encrypted"`
+	VolumeInitializationRate *int64  `xml:"VolumeInitializationRate"`
+	AvailabilityZoneId       *string `xml:"AvailabilityZoneId"`
+	EbsCardIndex             *int64  `xml:"EbsCardIndex"`
+}
+
+// EbsBlockDeviceResponse is the structure of that name in the model.
+type EbsBlockDeviceResponse struct {
+	Encrypted           *bool   `xml:"encrypted"`
 	DeleteOnTermination *bool   `xml:"deleteOnTermination"`
 	Iops                *int64  `xml:"iops"`
+	Throughput          *int64  `xml:"throughput"`
+	KmsKeyId            *string `xml:"kmsKeyId"`
 	SnapshotId          *string `xml:"snapshotId"`
 	VolumeSize          *int64  `xml:"volumeSize"`
 	VolumeType          *string `xml:"volumeType"`
-	KmsKeyId            *string `xml:"kmsKeyId"`
-	Throughput          *int64  `xml:"throughput"`
-	OutpostArn          *string `xml:"outpostArn"`
-	Encrypted           *bool   `xml:"encrypted"`
+}
+
+// EbsCardInfo is the structure of that name in the model.
+type EbsCardInfo struct {
+	EbsCardIndex             *int64   `xml:"ebsCardIndex"`
+	BaselineBandwidthInMbps  *int64   `xml:"baselineBandwidthInMbps"`
+	BaselineThroughputInMBps *float64 `xml:"baselineThroughputInMBps"`
+	BaselineIops             *int64   `xml:"baselineIops"`
+	MaximumBandwidthInMbps   *int64   `xml:"maximumBandwidthInMbps"`
+	MaximumThroughputInMBps  *float64 `xml:"maximumThroughputInMBps"`
+	MaximumIops              *int64   `xml:"maximumIops"`
 }
 
 // EbsInfo is the structure of that name in the model.
 type EbsInfo struct {
-	EbsOptimizedSupport *string           `xml:"ebsOptimizedSupport"`
-	EncryptionSupport   *string           `xml:"encryptionSupport"`
-	EbsOptimizedInfo    *EbsOptimizedInfo `xml:"ebsOptimizedInfo"`
-	NvmeSupport         *string           `xml:"nvmeSupport"`
+	EbsOptimizedSupport   *string           `xml:"ebsOptimizedSupport"`
+	EncryptionSupport     *string           `xml:"encryptionSupport"`
+	EbsOptimizedInfo      *EbsOptimizedInfo `xml:"ebsOptimizedInfo"`
+	NvmeSupport           *string           `xml:"nvmeSupport"`
+	MaximumEbsAttachments *int64            `xml:"maximumEbsAttachments"`
+	AttachmentLimitType   *string           `xml:"attachmentLimitType"`
+	MaximumEbsCards       *int64            `xml:"maximumEbsCards"`
+	EbsCards              []*EbsCardInfo    `xml:"ebsCardSet>item"`
 }
 
 // EbsInstanceBlockDevice is the structure of that name in the model.
 type EbsInstanceBlockDevice struct {
-	AttachTime          *time.Time `xml:"attachTime"`
-	DeleteOnTermination *bool      `xml:"deleteOnTermination"`
-	Status              *string    `xml:"status"`
-	VolumeId            *string    `xml:"volumeId"`
-	AssociatedResource  *string    `xml:"associatedResource"`
-	VolumeOwnerId       *string    `xml:"volumeOwnerId"`
+	AttachTime          *time.Time        `xml:"attachTime"`
+	DeleteOnTermination *bool             `xml:"deleteOnTermination"`
+	Status              *string           `xml:"status"`
+	VolumeId            *string           `xml:"volumeId"`
+	AssociatedResource  *string           `xml:"associatedResource"`
+	VolumeOwnerId       *string           `xml:"volumeOwnerId"`
+	Operator            *OperatorResponse `xml:"operator"`
+	EbsCardIndex        *int64            `xml:"ebsCardIndex"`
 }
 
 // EbsInstanceBlockDeviceSpecification is the structure of that name in the model.
 type EbsInstanceBlockDeviceSpecification struct {
-	DeleteOnTermination *bool
 	VolumeId            *string
+	DeleteOnTermination *bool
 }
 
 // EbsOptimizedInfo is the structure of that name in the model.
@@ -2848,23 +2988,39 @@ type EbsOptimizedInfo struct {
 	MaximumIops              *int64   `xml:"maximumIops"`
 }
 
+// EbsStatusDetails is the structure of that name in the model.
+type EbsStatusDetails struct {
+	ImpairedSince *time.Time `xml:"impairedSince"`
+	Name          *string    `xml:"name"`
+	Status        *string    `xml:"status"`
+}
+
+// EbsStatusSummary is the structure of that name in the model.
+type EbsStatusSummary struct {
+	Details []*EbsStatusDetails `xml:"details>item"`
+	Status  *string             `xml:"status"`
+}
+
 // Ec2InstanceConnectEndpoint is the structure of that name in the model.
 type Ec2InstanceConnectEndpoint struct {
-	OwnerId                    *string    `xml:"ownerId"`
-	InstanceConnectEndpointId  *string    `xml:"instanceConnectEndpointId"`
-	InstanceConnectEndpointArn *string    `xml:"instanceConnectEndpointArn"`
-	State                      *string    `xml:"state"`
-	StateMessage               *string    `xml:"stateMessage"`
-	DnsName                    *string    `xml:"dnsName"`
-	FipsDnsName                *string    `xml:"fipsDnsName"`
-	NetworkInterfaceIds        []string   `xml:"networkInterfaceIdSet>item"`
-	VpcId                      *string    `xml:"vpcId"`
-	AvailabilityZone           *string    `xml:"availabilityZone"`
-	CreatedAt                  *time.Time `xml:"createdAt"`
-	SubnetId                   *string    `xml:"subnetId"`
-	PreserveClientIp           *bool      `xml:"preserveClientIp"`
-	SecurityGroupIds           []string   `xml:"securityGroupIdSet>item"`
-	Tags                       []*Tag     `xml:"tagSet>item"`
+	OwnerId                    *string                                `xml:"ownerId"`
+	InstanceConnectEndpointId  *string                                `xml:"instanceConnectEndpointId"`
+	InstanceConnectEndpointArn *string                                `xml:"instanceConnectEndpointArn"`
+	State                      *string                                `xml:"state"`
+	StateMessage               *string                                `xml:"stateMessage"`
+	DnsName                    *string                                `xml:"dnsName"`
+	FipsDnsName                *string                                `xml:"fipsDnsName"`
+	NetworkInterfaceIds        []string                               `xml:"networkInterfaceIdSet>item"`
+	VpcId                      *string                                `xml:"vpcId"`
+	AvailabilityZone           *string                                `xml:"availabilityZone"`
+	CreatedAt                  *time.Time                             `xml:"createdAt"`
+	SubnetId                   *string                                `xml:"subnetId"`
+	PreserveClientIp           *bool                                  `xml:"preserveClientIp"`
+	SecurityGroupIds           []string                               `xml:"securityGroupIdSet>item"`
+	Tags                       []*Tag                                 `xml:"tagSet>item"`
+	IpAddressType              *string                                `xml:"ipAddressType"`
+	PublicDnsNames             *InstanceConnectEndpointPublicDnsNames `xml:"publicDnsNames"`
+	AvailabilityZoneId         *string                                `xml:"availabilityZoneId"`
 }
 
 // EfaInfo is the structure of that name in the model.
@@ -2991,14 +3147,16 @@ type EnableFastSnapshotRestoreStateError struct {
 
 // EnableFastSnapshotRestoreStateErrorItem is the structure of that name in the model.
 type EnableFastSnapshotRestoreStateErrorItem struct {
-	AvailabilityZone *string                              `xml:"availabilityZone"`
-	Error            *EnableFastSnapshotRestoreStateError `xml:"error"`
+	AvailabilityZone   *string                              `xml:"availabilityZone"`
+	AvailabilityZoneId *string                              `xml:"availabilityZoneId"`
+	Error              *EnableFastSnapshotRestoreStateError `xml:"error"`
 }
 
 // EnableFastSnapshotRestoreSuccessItem is the structure of that name in the model.
 type EnableFastSnapshotRestoreSuccessItem struct {
 	SnapshotId            *string    `xml:"snapshotId"`
 	AvailabilityZone      *string    `xml:"availabilityZone"`
+	AvailabilityZoneId    *string    `xml:"availabilityZoneId"`
 	State                 *string    `xml:"state"`
 	StateTransitionReason *string    `xml:"stateTransitionReason"`
 	OwnerId               *string    `xml:"ownerId"`
@@ -3103,6 +3261,7 @@ type Explanation struct {
 	Addresses                     []string                       `xml:"addressSet>item"`
 	AttachedTo                    *AnalysisComponent             `xml:"attachedTo"`
 	AvailabilityZones             []string                       `xml:"availabilityZoneSet>item"`
+	AvailabilityZoneIds           []string                       `xml:"availabilityZoneIdSet>item"`
 	Cidrs                         []string                       `xml:"cidrSet>item"`
 	Component                     *AnalysisComponent             `xml:"component"`
 	CustomerGateway               *AnalysisComponent             `xml:"customerGateway"`
@@ -3281,6 +3440,7 @@ type FleetData struct {
 	ReplaceUnhealthyInstances        *bool                        `xml:"replaceUnhealthyInstances"`
 	SpotOptions                      *SpotOptions                 `xml:"spotOptions"`
 	OnDemandOptions                  *OnDemandOptions             `xml:"onDemandOptions"`
+	ReservedCapacityOptions          *ReservedCapacityOptions     `xml:"reservedCapacityOptions"`
 	Tags                             []*Tag                       `xml:"tagSet>item"`
 	Errors                           []*DescribeFleetError        `xml:"errorSet>item"`
 	Instances                        []*DescribeFleetsInstances   `xml:"fleetInstanceSet>item"`
@@ -3301,15 +3461,17 @@ type FleetLaunchTemplateConfigRequest struct {
 
 // FleetLaunchTemplateOverrides is the structure of that name in the model.
 type FleetLaunchTemplateOverrides struct {
-	InstanceType         *string               `xml:"instanceType"`
-	MaxPrice             *string               `xml:"maxPrice"`
-	SubnetId             *string               `xml:"subnetId"`
-	AvailabilityZone     *string               `xml:"availabilityZone"`
-	WeightedCapacity     *float64              `xml:"weightedCapacity"`
-	Priority             *float64              `xml:"priority"`
-	Placement            *PlacementResponse    `xml:"placement"`
-	InstanceRequirements *InstanceRequirements `xml:"instanceRequirements"`
-	ImageId              *string               `xml:"imageId"`
+	InstanceType         *string                       `xml:"instanceType"`
+	MaxPrice             *string                       `xml:"maxPrice"`
+	SubnetId             *string                       `xml:"subnetId"`
+	AvailabilityZone     *string                       `xml:"availabilityZone"`
+	WeightedCapacity     *float64                      `xml:"weightedCapacity"`
+	Priority             *float64                      `xml:"priority"`
+	Placement            *PlacementResponse            `xml:"placement"`
+	InstanceRequirements *InstanceRequirements         `xml:"instanceRequirements"`
+	ImageId              *string                       `xml:"imageId"`
+	BlockDeviceMappings  []*BlockDeviceMappingResponse `xml:"blockDeviceMappingSet>item"`
+	AvailabilityZoneId   *string                       `xml:"availabilityZoneId"`
 }
 
 // FleetLaunchTemplateOverridesRequest is the structure of that name in the model.
@@ -3363,22 +3525,23 @@ type FleetSpotMaintenanceStrategiesRequest struct {
 
 // FlowLog is the structure of that name in the model.
 type FlowLog struct {
-	CreationTime             *time.Time                  `xml:"creationTime"`
-	DeliverLogsErrorMessage  *string                     `xml:"deliverLogsErrorMessage"`
-	DeliverLogsPermissionArn *string                     `xml:"deliverLogsPermissionArn"`
-	DeliverCrossAccountRole  *string                     `xml:"deliverCrossAccountRole"`
-	DeliverLogsStatus        *string                     `xml:"deliverLogsStatus"`
-	FlowLogId                *string                     `xml:"flowLogId"`
-	FlowLogStatus            *string                     `xml:"flowLogStatus"`
-	LogGroupName             *string                     `xml:"logGroupName"`
-	ResourceId               *string                     `xml:"resourceId"`
-	TrafficType              *string                     `xml:"trafficType"`
-	LogDestinationType       *string                     `xml:"logDestinationType"`
-	LogDestination           *string                     `xml:"logDestination"`
-	LogFormat                *string                     `xml:"logFormat"`
-	Tags                     []*Tag                      `xml:"tagSet>item"`
-	MaxAggregationInterval   *int64                      `xml:"maxAggregationInterval"`
-	DestinationOptions       *DestinationOptionsResponse `xml:"destinationOptions"`
+	CreationTime             *time.Time                       `xml:"creationTime"`
+	DeliverLogsErrorMessage  *string                          `xml:"deliverLogsErrorMessage"`
+	DeliverLogsPermissionArn *string                          `xml:"deliverLogsPermissionArn"`
+	DeliverCrossAccountRole  *string                          `xml:"deliverCrossAccountRole"`
+	DeliverLogsStatus        *string                          `xml:"deliverLogsStatus"`
+	FlowLogId                *string                          `xml:"flowLogId"`
+	FlowLogStatus            *string                          `xml:"flowLogStatus"`
+	LogGroupName             *string                          `xml:"logGroupName"`
+	ResourceId               *string                          `xml:"resourceId"`
+	TrafficType              *string                          `xml:"trafficType"`
+	LogDestinationType       *string                          `xml:"logDestinationType"`
+	LogDestination           *string                          `xml:"logDestination"`
+	LogFormat                *string                          `xml:"logFormat"`
+	Tags                     []*Tag                           `xml:"tagSet>item"`
+	MaxAggregationInterval   *int64                           `xml:"maxAggregationInterval"`
+	DestinationOptions       *DestinationOptionsResponse      `xml:"destinationOptions"`
+	TagFieldSpecifications   []*TagFieldSpecificationResponse `xml:"tagFieldSpecificationSet>item"`
 }
 
 // FpgaDeviceInfo is the structure of that name in the model.
@@ -3422,27 +3585,30 @@ type GetCapacityReservationUsageRequest struct {
 
 // GetCapacityReservationUsageResult is the structure of that name in the model.
 type GetCapacityReservationUsageResult struct {
-	NextToken              *string          `xml:"nextToken"`
-	CapacityReservationId  *string          `xml:"capacityReservationId"`
-	InstanceType           *string          `xml:"instanceType"`
-	TotalInstanceCount     *int64           `xml:"totalInstanceCount"`
-	AvailableInstanceCount *int64           `xml:"availableInstanceCount"`
-	State                  *string          `xml:"state"`
-	InstanceUsages         []*InstanceUsage `xml:"instanceUsageSet>item"`
+	NextToken                       *string                          `xml:"nextToken"`
+	CapacityReservationId           *string                          `xml:"capacityReservationId"`
+	InstanceType                    *string                          `xml:"instanceType"`
+	TotalInstanceCount              *int64                           `xml:"totalInstanceCount"`
+	AvailableInstanceCount          *int64                           `xml:"availableInstanceCount"`
+	State                           *string                          `xml:"state"`
+	InstanceUsages                  []*InstanceUsage                 `xml:"instanceUsageSet>item"`
+	Interruptible                   *bool                            `xml:"interruptible"`
+	InterruptibleCapacityAllocation *InterruptibleCapacityAllocation `xml:"interruptibleCapacityAllocation"`
+	InterruptionInfo                *InterruptionInfo                `xml:"interruptionInfo"`
 }
 
 // GetConsoleOutputRequest is the structure of that name in the model.
 type GetConsoleOutputRequest struct {
 	InstanceId *string
-	DryRun     *bool
 	Latest     *bool
+	DryRun     *bool
 }
 
 // GetConsoleOutputResult is the structure of that name in the model.
 type GetConsoleOutputResult struct {
 	InstanceId *string    `xml:"instanceId"`
-	Output     *string    `xml:"output"`
 	Timestamp  *time.Time `xml:"timestamp"`
+	Output     *string    `xml:"output"`
 }
 
 // GetConsoleScreenshotRequest is the structure of that name in the model.
@@ -3497,6 +3663,7 @@ type GetInstanceTypesFromInstanceRequirementsRequest struct {
 	InstanceRequirements *InstanceRequirementsRequest
 	MaxResults           *int64
 	NextToken            *string
+	Context              *string
 }
 
 // GetInstanceTypesFromInstanceRequirementsResult is the structure of that name in the model.
@@ -3566,8 +3733,8 @@ type GetPasswordDataRequest struct {
 // GetPasswordDataResult is the structure of that name in the model.
 type GetPasswordDataResult struct {
 	InstanceId   *string    `xml:"instanceId"`
-	PasswordData *string    `xml:"passwordData"`
 	Timestamp    *time.Time `xml:"timestamp"`
+	PasswordData *string    `xml:"passwordData"`
 }
 
 // GetSecurityGroupsForVpcRequest is the structure of that name in the model.
@@ -3592,7 +3759,8 @@ type GetSerialConsoleAccessStatusRequest struct {
 
 // GetSerialConsoleAccessStatusResult is the structure of that name in the model.
 type GetSerialConsoleAccessStatusResult struct {
-	SerialConsoleAccessEnabled *bool `xml:"serialConsoleAccessEnabled"`
+	SerialConsoleAccessEnabled *bool   `xml:"serialConsoleAccessEnabled"`
+	ManagedBy                  *string `xml:"managedBy"`
 }
 
 // GetSnapshotBlockPublicAccessStateRequest is the structure of that name in the model.
@@ -3602,7 +3770,8 @@ type GetSnapshotBlockPublicAccessStateRequest struct {
 
 // GetSnapshotBlockPublicAccessStateResult is the structure of that name in the model.
 type GetSnapshotBlockPublicAccessStateResult struct {
-	State *string `xml:"state"`
+	State     *string `xml:"state"`
+	ManagedBy *string `xml:"managedBy"`
 }
 
 // GetSubnetCidrReservationsRequest is the structure of that name in the model.
@@ -3623,10 +3792,13 @@ type GetSubnetCidrReservationsResult struct {
 
 // GpuDeviceInfo is the structure of that name in the model.
 type GpuDeviceInfo struct {
-	Name         *string              `xml:"name"`
-	Manufacturer *string              `xml:"manufacturer"`
-	Count        *int64               `xml:"count"`
-	MemoryInfo   *GpuDeviceMemoryInfo `xml:"memoryInfo"`
+	Name             *string              `xml:"name"`
+	Manufacturer     *string              `xml:"manufacturer"`
+	Count            *int64               `xml:"count"`
+	LogicalGpuCount  *int64               `xml:"logicalGpuCount"`
+	GpuPartitionSize *float64             `xml:"gpuPartitionSize"`
+	Workloads        []string             `xml:"workloadSet>item"`
+	MemoryInfo       *GpuDeviceMemoryInfo `xml:"memoryInfo"`
 }
 
 // GpuDeviceMemoryInfo is the structure of that name in the model.
@@ -3642,8 +3814,8 @@ type GpuInfo struct {
 
 // GroupIdentifier is the structure of that name in the model.
 type GroupIdentifier struct {
-	GroupName *string `xml:"groupName"`
 	GroupId   *string `xml:"groupId"`
+	GroupName *string `xml:"groupName"`
 }
 
 // HibernationOptions is the structure of that name in the model.
@@ -3678,6 +3850,12 @@ type Host struct {
 	OutpostArn                         *string            `xml:"outpostArn"`
 	HostMaintenance                    *string            `xml:"hostMaintenance"`
 	AssetId                            *string            `xml:"assetId"`
+	CpuOptions                         *HostCpuOptions    `xml:"cpuOptions"`
+}
+
+// HostCpuOptions is the structure of that name in the model.
+type HostCpuOptions struct {
+	AmdSevSnp *string `xml:"amdSevSnp"`
 }
 
 // HostInstance is the structure of that name in the model.
@@ -3725,50 +3903,50 @@ type IcmpTypeCode struct {
 
 // Image is the structure of that name in the model.
 type Image struct {
-	Architecture             *string               `xml:"architecture"`
-	CreationDate             *string               `xml:"creationDate"`
-	ImageId                  *string               `xml:"imageId"`
-	ImageLocation            *string               `xml:"imageLocation"`
-	ImageType                *string               `xml:"imageType"`
-	Public                   *bool                 `xml:"isPublic"`
-	KernelId                 *string               `xml:"kernelId"`
-	OwnerId                  *string               `xml:"imageOwnerId"`
-	Platform                 *string               `xml:"platform"`
-	PlatformDetails          *string               `xml:"platformDetails"`
-	UsageOperation           *string               `xml:"usageOperation"`
-	ProductCodes             []*ProductCode        `xml:"productCodes>item"`
-	RamdiskId                *string               `xml:"ramdiskId"`
-	State                    *string               `xml:"imageState"`
-	BlockDeviceMappings      []*BlockDeviceMapping `xml:"blockDeviceMapping>item"`
-	Description              *string               `xml:"description"`
-	EnaSupport               *bool                 `xml:"enaSupport"`
-	Hypervisor               *string               `xml:"hypervisor"`
-	ImageOwnerAlias          *string               `xml:"imageOwnerAlias"`
-	Name                     *string               `xml:"name"`
-	RootDeviceName           *string               `xml:"rootDeviceName"`
-	RootDeviceType           *string               `xml:"rootDeviceType"`
-	SriovNetSupport          *string               `xml:"sriovNetSupport"`
-	StateReason              *StateReason          `xml:"stateReason"`
-	Tags                     []*Tag                `xml:"tagSet>item"`
-	VirtualizationType       *string               `xml:"virtualizationType"`
-	BootMode                 *string               `xml:"bootMode"`
-	TpmSupport               *string               `xml:"tpmSupport"`
-	DeprecationTime          *string               `xml:"deprecationTime"`
-	ImdsSupport              *string               `xml:"imdsSupport"`
-	SourceInstanceId         *string               `xml:"sourceInstanceId"`
-	DeregistrationProtection *string               `xml:"deregistrationProtection"`
-	LastLaunchedTime         *string               `xml:"lastLaunchedTime"`
-	ImageAllowed             *bool                 `xml:"imageAllowed"`
-	SourceImageId            *string               `xml:"sourceImageId"`
-	SourceImageRegion        *string               `xml:"sourceImageRegion"`
+	PlatformDetails           *string                    `xml:"platformDetails"`
+	UsageOperation            *string                    `xml:"usageOperation"`
+	BlockDeviceMappings       []*BlockDeviceMapping      `xml:"blockDeviceMapping>item"`
+	Description               *string                    `xml:"description"`
+	EnaSupport                *bool                      `xml:"enaSupport"`
+	Hypervisor                *string                    `xml:"hypervisor"`
+	ImageOwnerAlias           *string                    `xml:"imageOwnerAlias"`
+	Name                      *string                    `xml:"name"`
+	RootDeviceName            *string                    `xml:"rootDeviceName"`
+	RootDeviceType            *string                    `xml:"rootDeviceType"`
+	SriovNetSupport           *string                    `xml:"sriovNetSupport"`
+	StateReason               *StateReason               `xml:"stateReason"`
+	Tags                      []*Tag                     `xml:"tagSet>item"`
+	VirtualizationType        *string                    `xml:"virtualizationType"`
+	BootMode                  *string                    `xml:"bootMode"`
+	TpmSupport                *string                    `xml:"tpmSupport"`
+	DeprecationTime           *string                    `xml:"deprecationTime"`
+	ImdsSupport               *string                    `xml:"imdsSupport"`
+	SourceInstanceId          *string                    `xml:"sourceInstanceId"`
+	DeregistrationProtection  *string                    `xml:"deregistrationProtection"`
+	LastLaunchedTime          *string                    `xml:"lastLaunchedTime"`
+	ImageAllowed              *bool                      `xml:"imageAllowed"`
+	SourceImageId             *string                    `xml:"sourceImageId"`
+	SourceImageRegion         *string                    `xml:"sourceImageRegion"`
+	FreeTierEligible          *bool                      `xml:"freeTierEligible"`
+	PublicSsmParameterName    *string                    `xml:"publicSsmParameterName"`
+	ImageWatermarks           []*ImageWatermark          `xml:"imageWatermarkSet>item"`
+	InstanceTypeSpecification *InstanceTypeSpecification `xml:"instanceTypeSpecification"`
+	ImageId                   *string                    `xml:"imageId"`
+	ImageLocation             *string                    `xml:"imageLocation"`
+	State                     *string                    `xml:"imageState"`
+	OwnerId                   *string                    `xml:"imageOwnerId"`
+	CreationDate              *string                    `xml:"creationDate"`
+	Public                    *bool                      `xml:"isPublic"`
+	ProductCodes              []*ProductCode             `xml:"productCodes>item"`
+	Architecture              *string                    `xml:"architecture"`
+	ImageType                 *string                    `xml:"imageType"`
+	KernelId                  *string                    `xml:"kernelId"`
+	RamdiskId                 *string                    `xml:"ramdiskId"`
+	Platform                  *string                    `xml:"platform"`
 }
 
 // ImageAttribute is the structure of that name in the model.
 type ImageAttribute struct {
-	BlockDeviceMappings      []*BlockDeviceMapping `xml:"blockDeviceMapping>item"`
-	ImageId                  *string               `xml:"imageId"`
-	LaunchPermissions        []*LaunchPermission   `xml:"launchPermission>item"`
-	ProductCodes             []*ProductCode        `xml:"productCodes>item"`
 	Description              *AttributeValue       `xml:"description"`
 	KernelId                 *AttributeValue       `xml:"kernel"`
 	RamdiskId                *AttributeValue       `xml:"ramdisk"`
@@ -3779,22 +3957,28 @@ type ImageAttribute struct {
 	LastLaunchedTime         *AttributeValue       `xml:"lastLaunchedTime"`
 	ImdsSupport              *AttributeValue       `xml:"imdsSupport"`
 	DeregistrationProtection *AttributeValue       `xml:"deregistrationProtection"`
+	ImageId                  *string               `xml:"imageId"`
+	LaunchPermissions        []*LaunchPermission   `xml:"launchPermission>item"`
+	ProductCodes             []*ProductCode        `xml:"productCodes>item"`
+	BlockDeviceMappings      []*BlockDeviceMapping `xml:"blockDeviceMapping>item"`
 }
 
 // ImageCriterion is the structure of that name in the model.
 type ImageCriterion struct {
-	ImageProviders           []string                  `xml:"imageProviderSet>item"`
-	ImageNames               []string                  `xml:"imageNameSet>item"`
-	DeprecationTimeCondition *DeprecationTimeCondition `xml:"deprecationTimeCondition"`
-	CreationDateCondition    *CreationDateCondition    `xml:"creationDateCondition"`
+	ImageProviders           []string                        `xml:"imageProviderSet>item"`
+	MarketplaceProductCodes  []string                        `xml:"marketplaceProductCodeSet>item"`
+	ImageNames               []string                        `xml:"imageNameSet>item"`
+	DeprecationTimeCondition *DeprecationTimeCondition       `xml:"deprecationTimeCondition"`
+	CreationDateCondition    *CreationDateCondition          `xml:"creationDateCondition"`
+	ImageWatermarks          []*ImageWatermarkFilterResponse `xml:"imageWatermarkSet>item"`
 }
 
 // ImageCriterionRequest is the structure of that name in the model.
 type ImageCriterionRequest struct {
 	ImageProviders           []string
 	ImageNames               []string
-	DeprecationTimeCondition *DeprecationTimeCondition
-	CreationDateCondition    *CreationDateCondition
+	DeprecationTimeCondition *DeprecationTimeConditionRequest
+	CreationDateCondition    *CreationDateConditionRequest
 }
 
 // ImageDiskContainer is the structure of that name in the model.
@@ -3814,6 +3998,23 @@ type ImageRecycleBinInfo struct {
 	Description         *string    `xml:"description"`
 	RecycleBinEnterTime *time.Time `xml:"recycleBinEnterTime"`
 	RecycleBinExitTime  *time.Time `xml:"recycleBinExitTime"`
+}
+
+// ImageWatermark is the structure of that name in the model.
+type ImageWatermark struct {
+	WatermarkKey            *string    `xml:"watermarkKey"`
+	SourceImageRegion       *string    `xml:"sourceImageRegion"`
+	SourceImageId           *string    `xml:"sourceImageId"`
+	SourceImageCreationTime *time.Time `xml:"sourceImageCreationTime"`
+	WatermarkCreationTime   *time.Time `xml:"watermarkCreationTime"`
+}
+
+// ImageWatermarkFilterResponse is the structure of that name in the model.
+type ImageWatermarkFilterResponse struct {
+	WatermarkKey                       *string `xml:"watermarkKey"`
+	SourceImageRegion                  *string `xml:"sourceImageRegion"`
+	MaximumDaysSinceSourceImageCreated *int64  `xml:"maximumDaysSinceSourceImageCreated"`
+	MaximumDaysSinceWatermarkCreated   *int64  `xml:"maximumDaysSinceWatermarkCreated"`
 }
 
 // ImportImageLicenseConfigurationRequest is the structure of that name in the model.
@@ -3889,10 +4090,10 @@ type ImportImageTask struct {
 
 // ImportKeyPairRequest is the structure of that name in the model.
 type ImportKeyPairRequest struct {
+	TagSpecifications []*TagSpecification
 	DryRun            *bool
 	KeyName           *string
 	PublicKeyMaterial []byte
-	TagSpecifications []*TagSpecification
 }
 
 // ImportKeyPairResult is the structure of that name in the model.
@@ -3960,26 +4161,6 @@ type InitializationStatusDetails struct {
 
 // Instance is the structure of that name in the model.
 type Instance struct {
-	AmiLaunchIndex                          *int64                                    `xml:"amiLaunchIndex"`
-	ImageId                                 *string                                   `xml:"imageId"`
-	InstanceId                              *string                                   `xml:"instanceId"`
-	InstanceType                            *string                                   `xml:"instanceType"`
-	KernelId                                *string                                   `xml:"kernelId"`
-	KeyName                                 *string                                   `xml:"keyName"`
-	LaunchTime                              *time.Time                                `xml:"launchTime"`
-	Monitoring                              *Monitoring                               `xml:"monitoring"`
-	Placement                               *Placement                                `xml:"placement"`
-	Platform                                *string                                   `xml:"platform"`
-	PrivateDnsName                          *string                                   `xml:"privateDnsName"`
-	PrivateIpAddress                        *string                                   `xml:"privateIpAddress"`
-	ProductCodes                            []*ProductCode                            `xml:"productCodes>item"`
-	PublicDnsName                           *string                                   `xml:"dnsName"`
-	PublicIpAddress                         *string                                   `xml:"ipAddress"`
-	RamdiskId                               *string                                   `xml:"ramdiskId"`
-	State                                   *InstanceState                            `xml:"instanceState"`
-	StateTransitionReason                   *string                                   `xml:"reason"`
-	SubnetId                                *string                                   `xml:"subnetId"`
-	VpcId                                   *string                                   `xml:"vpcId"`
 	Architecture                            *string                                   `xml:"architecture"`
 	BlockDeviceMappings                     []*InstanceBlockDeviceMapping             `xml:"blockDeviceMapping>item"`
 	ClientToken                             *string                                   `xml:"clientToken"`
@@ -4002,6 +4183,7 @@ type Instance struct {
 	Tags                                    []*Tag                                    `xml:"tagSet>item"`
 	VirtualizationType                      *string                                   `xml:"virtualizationType"`
 	CpuOptions                              *CpuOptions                               `xml:"cpuOptions"`
+	CapacityBlockId                         *string                                   `xml:"capacityBlockId"`
 	CapacityReservationId                   *string                                   `xml:"capacityReservationId"`
 	CapacityReservationSpecification        *CapacityReservationSpecificationResponse `xml:"capacityReservationSpecification"`
 	HibernationOptions                      *HibernationOptions                       `xml:"hibernationOptions"`
@@ -4017,6 +4199,29 @@ type Instance struct {
 	TpmSupport                              *string                                   `xml:"tpmSupport"`
 	MaintenanceOptions                      *InstanceMaintenanceOptions               `xml:"maintenanceOptions"`
 	CurrentInstanceBootMode                 *string                                   `xml:"currentInstanceBootMode"`
+	NetworkPerformanceOptions               *InstanceNetworkPerformanceOptions        `xml:"networkPerformanceOptions"`
+	Operator                                *OperatorResponse                         `xml:"operator"`
+	SecondaryInterfaces                     []*InstanceSecondaryInterface             `xml:"secondaryInterfaceSet>item"`
+	InstanceId                              *string                                   `xml:"instanceId"`
+	ImageId                                 *string                                   `xml:"imageId"`
+	State                                   *InstanceState                            `xml:"instanceState"`
+	PrivateDnsName                          *string                                   `xml:"privateDnsName"`
+	PublicDnsName                           *string                                   `xml:"dnsName"`
+	StateTransitionReason                   *string                                   `xml:"reason"`
+	KeyName                                 *string                                   `xml:"keyName"`
+	AmiLaunchIndex                          *int64                                    `xml:"amiLaunchIndex"`
+	ProductCodes                            []*ProductCode                            `xml:"productCodes>item"`
+	InstanceType                            *string                                   `xml:"instanceType"`
+	LaunchTime                              *time.Time                                `xml:"launchTime"`
+	Placement                               *Placement                                `xml:"placement"`
+	KernelId                                *string                                   `xml:"kernelId"`
+	RamdiskId                               *string                                   `xml:"ramdiskId"`
+	Platform                                *string                                   `xml:"platform"`
+	Monitoring                              *Monitoring                               `xml:"monitoring"`
+	SubnetId                                *string                                   `xml:"subnetId"`
+	VpcId                                   *string                                   `xml:"vpcId"`
+	PrivateIpAddress                        *string                                   `xml:"privateIpAddress"`
+	PublicIpAddress                         *string                                   `xml:"ipAddress"`
 }
 
 // InstanceAttachmentEnaSrdSpecification is the structure of that name in the model.
@@ -4032,7 +4237,6 @@ type InstanceAttachmentEnaSrdUdpSpecification struct {
 
 // InstanceAttribute is the structure of that name in the model.
 type InstanceAttribute struct {
-	Groups                            []*GroupIdentifier            `xml:"groupSet>item"`
 	BlockDeviceMappings               []*InstanceBlockDeviceMapping `xml:"blockDeviceMapping>item"`
 	DisableApiTermination             *AttributeBooleanValue        `xml:"disableApiTermination"`
 	EnaSupport                        *AttributeBooleanValue        `xml:"enaSupport"`
@@ -4049,6 +4253,7 @@ type InstanceAttribute struct {
 	SriovNetSupport                   *AttributeValue               `xml:"sriovNetSupport"`
 	UserData                          *AttributeValue               `xml:"userData"`
 	DisableApiStop                    *AttributeBooleanValue        `xml:"disableApiStop"`
+	Groups                            []*GroupIdentifier            `xml:"groupSet>item"`
 }
 
 // InstanceBlockDeviceMapping is the structure of that name in the model.
@@ -4061,8 +4266,8 @@ type InstanceBlockDeviceMapping struct {
 type InstanceBlockDeviceMappingSpecification struct {
 	DeviceName  *string
 	Ebs         *EbsInstanceBlockDeviceSpecification
-	NoDevice    *string
 	VirtualName *string
+	NoDevice    *string
 }
 
 // InstanceCapacity is the structure of that name in the model.
@@ -4070,6 +4275,18 @@ type InstanceCapacity struct {
 	AvailableCapacity *int64  `xml:"availableCapacity"`
 	InstanceType      *string `xml:"instanceType"`
 	TotalCapacity     *int64  `xml:"totalCapacity"`
+}
+
+// InstanceConnectEndpointDnsNames is the structure of that name in the model.
+type InstanceConnectEndpointDnsNames struct {
+	DnsName     *string `xml:"dnsName"`
+	FipsDnsName *string `xml:"fipsDnsName"`
+}
+
+// InstanceConnectEndpointPublicDnsNames is the structure of that name in the model.
+type InstanceConnectEndpointPublicDnsNames struct {
+	Ipv4      *InstanceConnectEndpointDnsNames `xml:"ipv4"`
+	Dualstack *InstanceConnectEndpointDnsNames `xml:"dualstack"`
 }
 
 // InstanceCreditSpecification is the structure of that name in the model.
@@ -4107,7 +4324,8 @@ type InstanceIpv6Prefix struct {
 
 // InstanceMaintenanceOptions is the structure of that name in the model.
 type InstanceMaintenanceOptions struct {
-	AutoRecovery *string `xml:"autoRecovery"`
+	AutoRecovery    *string `xml:"autoRecovery"`
+	RebootMigration *string `xml:"rebootMigration"`
 }
 
 // InstanceMaintenanceOptionsRequest is the structure of that name in the model.
@@ -4127,6 +4345,9 @@ type InstanceMetadataDefaultsResponse struct {
 	HttpPutResponseHopLimit *int64  `xml:"httpPutResponseHopLimit"`
 	HttpEndpoint            *string `xml:"httpEndpoint"`
 	InstanceMetadataTags    *string `xml:"instanceMetadataTags"`
+	ManagedBy               *string `xml:"managedBy"`
+	ManagedExceptionMessage *string `xml:"managedExceptionMessage"`
+	HttpTokensEnforced      *string `xml:"httpTokensEnforced"`
 }
 
 // InstanceMetadataOptionsRequest is the structure of that name in the model.
@@ -4175,6 +4396,7 @@ type InstanceNetworkInterface struct {
 	Ipv4Prefixes                    []*InstanceIpv4Prefix                    `xml:"ipv4PrefixSet>item"`
 	Ipv6Prefixes                    []*InstanceIpv6Prefix                    `xml:"ipv6PrefixSet>item"`
 	ConnectionTrackingConfiguration *ConnectionTrackingSpecificationResponse `xml:"connectionTrackingConfiguration"`
+	Operator                        *OperatorResponse                        `xml:"operator"`
 }
 
 // InstanceNetworkInterfaceAssociation is the structure of that name in the model.
@@ -4195,6 +4417,7 @@ type InstanceNetworkInterfaceAttachment struct {
 	Status              *string                                `xml:"status"`
 	NetworkCardIndex    *int64                                 `xml:"networkCardIndex"`
 	EnaSrdSpecification *InstanceAttachmentEnaSrdSpecification `xml:"enaSrdSpecification"`
+	EnaQueueCount       *int64                                 `xml:"enaQueueCount"`
 }
 
 // InstanceNetworkInterfaceSpecification is the structure of that name in the model.
@@ -4221,6 +4444,12 @@ type InstanceNetworkInterfaceSpecification struct {
 	PrimaryIpv6                     *bool                                   `xml:"PrimaryIpv6"`
 	EnaSrdSpecification             *EnaSrdSpecificationRequest             `xml:"EnaSrdSpecification"`
 	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest `xml:"ConnectionTrackingSpecification"`
+	EnaQueueCount                   *int64                                  `xml:"EnaQueueCount"`
+}
+
+// InstanceNetworkPerformanceOptions is the structure of that name in the model.
+type InstanceNetworkPerformanceOptions struct {
+	BandwidthWeighting *string `xml:"bandwidthWeighting"`
 }
 
 // InstancePrivateIpAddress is the structure of that name in the model.
@@ -4233,30 +4462,32 @@ type InstancePrivateIpAddress struct {
 
 // InstanceRequirements is the structure of that name in the model.
 type InstanceRequirements struct {
-	VCpuCount                                      *VCpuCountRange            `xml:"vCpuCount"`
-	MemoryMiB                                      *MemoryMiB                 `xml:"memoryMiB"`
-	CpuManufacturers                               []string                   `xml:"cpuManufacturerSet>item"`
-	MemoryGiBPerVCpu                               *MemoryGiBPerVCpu          `xml:"memoryGiBPerVCpu"`
-	ExcludedInstanceTypes                          []string                   `xml:"excludedInstanceTypeSet>item"`
-	InstanceGenerations                            []string                   `xml:"instanceGenerationSet>item"`
-	SpotMaxPricePercentageOverLowestPrice          *int64                     `xml:"spotMaxPricePercentageOverLowestPrice"`
-	OnDemandMaxPricePercentageOverLowestPrice      *int64                     `xml:"onDemandMaxPricePercentageOverLowestPrice"`
-	BareMetal                                      *string                    `xml:"bareMetal"`
-	BurstablePerformance                           *string                    `xml:"burstablePerformance"`
-	RequireHibernateSupport                        *bool                      `xml:"requireHibernateSupport"`
-	NetworkInterfaceCount                          *NetworkInterfaceCount     `xml:"networkInterfaceCount"`
-	LocalStorage                                   *string                    `xml:"localStorage"`
-	LocalStorageTypes                              []string                   `xml:"localStorageTypeSet>item"`
-	TotalLocalStorageGB                            *TotalLocalStorageGB       `xml:"totalLocalStorageGB"`
-	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbps  `xml:"baselineEbsBandwidthMbps"`
-	AcceleratorTypes                               []string                   `xml:"acceleratorTypeSet>item"`
-	AcceleratorCount                               *AcceleratorCount          `xml:"acceleratorCount"`
-	AcceleratorManufacturers                       []string                   `xml:"acceleratorManufacturerSet>item"`
-	AcceleratorNames                               []string                   `xml:"acceleratorNameSet>item"`
-	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiB `xml:"acceleratorTotalMemoryMiB"`
-	NetworkBandwidthGbps                           *NetworkBandwidthGbps      `xml:"networkBandwidthGbps"`
-	AllowedInstanceTypes                           []string                   `xml:"allowedInstanceTypeSet>item"`
-	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                     `xml:"maxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
+	VCpuCount                                      *VCpuCountRange             `xml:"vCpuCount"`
+	MemoryMiB                                      *MemoryMiB                  `xml:"memoryMiB"`
+	CpuManufacturers                               []string                    `xml:"cpuManufacturerSet>item"`
+	MemoryGiBPerVCpu                               *MemoryGiBPerVCpu           `xml:"memoryGiBPerVCpu"`
+	ExcludedInstanceTypes                          []string                    `xml:"excludedInstanceTypeSet>item"`
+	InstanceGenerations                            []string                    `xml:"instanceGenerationSet>item"`
+	SpotMaxPricePercentageOverLowestPrice          *int64                      `xml:"spotMaxPricePercentageOverLowestPrice"`
+	OnDemandMaxPricePercentageOverLowestPrice      *int64                      `xml:"onDemandMaxPricePercentageOverLowestPrice"`
+	BareMetal                                      *string                     `xml:"bareMetal"`
+	BurstablePerformance                           *string                     `xml:"burstablePerformance"`
+	RequireHibernateSupport                        *bool                       `xml:"requireHibernateSupport"`
+	NetworkInterfaceCount                          *NetworkInterfaceCount      `xml:"networkInterfaceCount"`
+	LocalStorage                                   *string                     `xml:"localStorage"`
+	LocalStorageTypes                              []string                    `xml:"localStorageTypeSet>item"`
+	TotalLocalStorageGB                            *TotalLocalStorageGB        `xml:"totalLocalStorageGB"`
+	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbps   `xml:"baselineEbsBandwidthMbps"`
+	AcceleratorTypes                               []string                    `xml:"acceleratorTypeSet>item"`
+	AcceleratorCount                               *AcceleratorCount           `xml:"acceleratorCount"`
+	AcceleratorManufacturers                       []string                    `xml:"acceleratorManufacturerSet>item"`
+	AcceleratorNames                               []string                    `xml:"acceleratorNameSet>item"`
+	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiB  `xml:"acceleratorTotalMemoryMiB"`
+	NetworkBandwidthGbps                           *NetworkBandwidthGbps       `xml:"networkBandwidthGbps"`
+	AllowedInstanceTypes                           []string                    `xml:"allowedInstanceTypeSet>item"`
+	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                      `xml:"maxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
+	BaselinePerformanceFactors                     *BaselinePerformanceFactors `xml:"baselinePerformanceFactors"`
+	RequireEncryptionInTransit                     *bool                       `xml:"requireEncryptionInTransit"`
 }
 
 // InstanceRequirementsRequest is the structure of that name in the model.
@@ -4281,10 +4512,38 @@ type InstanceRequirementsRequest struct {
 	AcceleratorCount                               *AcceleratorCountRequest
 	AcceleratorManufacturers                       []string
 	AcceleratorNames                               []string
-	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiBRequest
 	NetworkBandwidthGbps                           *NetworkBandwidthGbpsRequest
 	AllowedInstanceTypes                           []string
 	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64
+}
+
+// InstanceSecondaryInterface is the structure of that name in the model.
+type InstanceSecondaryInterface struct {
+	Attachment           *InstanceSecondaryInterfaceAttachment         `xml:"attachment"`
+	MacAddress           *string                                       `xml:"macAddress"`
+	SecondaryInterfaceId *string                                       `xml:"secondaryInterfaceId"`
+	OwnerId              *string                                       `xml:"ownerId"`
+	PrivateIpAddresses   []*InstanceSecondaryInterfacePrivateIpAddress `xml:"privateIpAddressSet>item"`
+	SourceDestCheck      *bool                                         `xml:"sourceDestCheck"`
+	Status               *string                                       `xml:"status"`
+	SecondarySubnetId    *string                                       `xml:"secondarySubnetId"`
+	SecondaryNetworkId   *string                                       `xml:"secondaryNetworkId"`
+	InterfaceType        *string                                       `xml:"interfaceType"`
+}
+
+// InstanceSecondaryInterfaceAttachment is the structure of that name in the model.
+type InstanceSecondaryInterfaceAttachment struct {
+	AttachTime          *time.Time `xml:"attachTime"`
+	AttachmentId        *string    `xml:"attachmentId"`
+	DeleteOnTermination *bool      `xml:"deleteOnTermination"`
+	DeviceIndex         *int64     `xml:"deviceIndex"`
+	Status              *string    `xml:"status"`
+	NetworkCardIndex    *int64     `xml:"networkCardIndex"`
+}
+
+// InstanceSecondaryInterfacePrivateIpAddress is the structure of that name in the model.
+type InstanceSecondaryInterfacePrivateIpAddress struct {
+	PrivateIpAddress *string `xml:"privateIpAddress"`
 }
 
 // InstanceSpecification is the structure of that name in the model.
@@ -4302,20 +4561,24 @@ type InstanceState struct {
 
 // InstanceStateChange is the structure of that name in the model.
 type InstanceStateChange struct {
-	CurrentState  *InstanceState `xml:"currentState"`
 	InstanceId    *string        `xml:"instanceId"`
+	CurrentState  *InstanceState `xml:"currentState"`
 	PreviousState *InstanceState `xml:"previousState"`
 }
 
 // InstanceStatus is the structure of that name in the model.
 type InstanceStatus struct {
-	AvailabilityZone *string                `xml:"availabilityZone"`
-	OutpostArn       *string                `xml:"outpostArn"`
-	Events           []*InstanceStatusEvent `xml:"eventsSet>item"`
-	InstanceId       *string                `xml:"instanceId"`
-	InstanceState    *InstanceState         `xml:"instanceState"`
-	InstanceStatus   *InstanceStatusSummary `xml:"instanceStatus"`
-	SystemStatus     *InstanceStatusSummary `xml:"systemStatus"`
+	AvailabilityZone   *string                   `xml:"availabilityZone"`
+	AvailabilityZoneId *string                   `xml:"availabilityZoneId"`
+	OutpostArn         *string                   `xml:"outpostArn"`
+	Operator           *OperatorResponse         `xml:"operator"`
+	Events             []*InstanceStatusEvent    `xml:"eventsSet>item"`
+	InstanceId         *string                   `xml:"instanceId"`
+	InstanceState      *InstanceState            `xml:"instanceState"`
+	InstanceStatus     *InstanceStatusSummary    `xml:"instanceStatus"`
+	SystemStatus       *InstanceStatusSummary    `xml:"systemStatus"`
+	AttachedEbsStatus  *EbsStatusSummary         `xml:"attachedEbsStatus"`
+	ApplicationStatus  *ApplicationStatusSummary `xml:"applicationStatus"`
 }
 
 // InstanceStatusDetails is the structure of that name in the model.
@@ -4357,6 +4620,7 @@ type InstanceTopology struct {
 	NetworkNodes     []string `xml:"networkNodeSet>item"`
 	AvailabilityZone *string  `xml:"availabilityZone"`
 	ZoneId           *string  `xml:"zoneId"`
+	CapacityBlockId  *string  `xml:"capacityBlockId"`
 }
 
 // InstanceTypeInfo is the structure of that name in the model.
@@ -4391,10 +4655,17 @@ type InstanceTypeInfo struct {
 	MediaAcceleratorInfo          *MediaAcceleratorInfo     `xml:"mediaAcceleratorInfo"`
 	NeuronInfo                    *NeuronInfo               `xml:"neuronInfo"`
 	PhcSupport                    *string                   `xml:"phcSupport"`
+	RebootMigrationSupport        *string                   `xml:"rebootMigrationSupport"`
+	SupportedInRegion             *bool                     `xml:"supportedInRegion"`
 }
 
 // InstanceTypeInfoFromInstanceRequirements is the structure of that name in the model.
 type InstanceTypeInfoFromInstanceRequirements struct {
+	InstanceType *string `xml:"instanceType"`
+}
+
+// InstanceTypeItem is the structure of that name in the model.
+type InstanceTypeItem struct {
 	InstanceType *string `xml:"instanceType"`
 }
 
@@ -4403,6 +4674,12 @@ type InstanceTypeOffering struct {
 	InstanceType *string `xml:"instanceType"`
 	LocationType *string `xml:"locationType"`
 	Location     *string `xml:"location"`
+}
+
+// InstanceTypeSpecification is the structure of that name in the model.
+type InstanceTypeSpecification struct {
+	SupportedInstanceTypes   []*InstanceTypeItem `xml:"supportedInstanceTypeSet>item"`
+	UnsupportedInstanceTypes []*InstanceTypeItem `xml:"unsupportedInstanceTypeSet>item"`
 }
 
 // InstanceUsage is the structure of that name in the model.
@@ -4425,21 +4702,37 @@ type InternetGatewayAttachment struct {
 	VpcId *string `xml:"vpcId"`
 }
 
+// InterruptibleCapacityAllocation is the structure of that name in the model.
+type InterruptibleCapacityAllocation struct {
+	InstanceCount                      *int64  `xml:"instanceCount"`
+	TargetInstanceCount                *int64  `xml:"targetInstanceCount"`
+	Status                             *string `xml:"status"`
+	InterruptibleCapacityReservationId *string `xml:"interruptibleCapacityReservationId"`
+	InterruptionType                   *string `xml:"interruptionType"`
+	ZeroSizePreference                 *string `xml:"zeroSizePreference"`
+}
+
+// InterruptionInfo is the structure of that name in the model.
+type InterruptionInfo struct {
+	SourceCapacityReservationId *string `xml:"sourceCapacityReservationId"`
+	InterruptionType            *string `xml:"interruptionType"`
+}
+
 // IpPermission is the structure of that name in the model.
 type IpPermission struct {
-	FromPort         *int64             `xml:"fromPort"`
 	IpProtocol       *string            `xml:"ipProtocol"`
+	FromPort         *int64             `xml:"fromPort"`
+	ToPort           *int64             `xml:"toPort"`
+	UserIdGroupPairs []*UserIdGroupPair `xml:"groups>item"`
 	IpRanges         []*IpRange         `xml:"ipRanges>item"`
 	Ipv6Ranges       []*Ipv6Range       `xml:"ipv6Ranges>item"`
 	PrefixListIds    []*PrefixListId    `xml:"prefixListIds>item"`
-	ToPort           *int64             `xml:"toPort"`
-	UserIdGroupPairs []*UserIdGroupPair `xml:"groups>item"`
 }
 
 // IpRange is the structure of that name in the model.
 type IpRange struct {
-	CidrIp      *string `xml:"cidrIp"`
 	Description *string `xml:"description"`
+	CidrIp      *string `xml:"cidrIp"`
 }
 
 // Ipv4PrefixSpecification is the structure of that name in the model.
@@ -4479,36 +4772,36 @@ type Ipv6PrefixSpecificationResponse struct {
 
 // Ipv6Range is the structure of that name in the model.
 type Ipv6Range struct {
-	CidrIpv6    *string `xml:"cidrIpv6"`
 	Description *string `xml:"description"`
+	CidrIpv6    *string `xml:"cidrIpv6"`
 }
 
 // KeyPair is the structure of that name in the model.
 type KeyPair struct {
-	KeyFingerprint *string `xml:"keyFingerprint"`
-	KeyMaterial    *string `xml:"keyMaterial"`
-	KeyName        *string `xml:"keyName"`
 	KeyPairId      *string `xml:"keyPairId"`
 	Tags           []*Tag  `xml:"tagSet>item"`
+	KeyName        *string `xml:"keyName"`
+	KeyFingerprint *string `xml:"keyFingerprint"`
+	KeyMaterial    *string `xml:"keyMaterial"`
 }
 
 // KeyPairInfo is the structure of that name in the model.
 type KeyPairInfo struct {
 	KeyPairId      *string    `xml:"keyPairId"`
-	KeyFingerprint *string    `xml:"keyFingerprint"`
-	KeyName        *string    `xml:"keyName"`
 	KeyType        *string    `xml:"keyType"`
 	Tags           []*Tag     `xml:"tagSet>item"`
 	PublicKey      *string    `xml:"publicKey"`
 	CreateTime     *time.Time `xml:"createTime"`
+	KeyName        *string    `xml:"keyName"`
+	KeyFingerprint *string    `xml:"keyFingerprint"`
 }
 
 // LaunchPermission is the structure of that name in the model.
 type LaunchPermission struct {
-	Group                 *string `xml:"group"`
-	UserId                *string `xml:"userId"`
 	OrganizationArn       *string `xml:"organizationArn"`
 	OrganizationalUnitArn *string `xml:"organizationalUnitArn"`
+	UserId                *string `xml:"userId"`
+	Group                 *string `xml:"group"`
 }
 
 // LaunchPermissionModifications is the structure of that name in the model.
@@ -4520,7 +4813,6 @@ type LaunchPermissionModifications struct {
 // LaunchSpecification is the structure of that name in the model.
 type LaunchSpecification struct {
 	UserData            *string                                  `xml:"userData"`
-	SecurityGroups      []*GroupIdentifier                       `xml:"groupSet>item"`
 	AddressingType      *string                                  `xml:"addressingType"`
 	BlockDeviceMappings []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item"`
 	EbsOptimized        *bool                                    `xml:"ebsOptimized"`
@@ -4533,18 +4825,20 @@ type LaunchSpecification struct {
 	Placement           *SpotPlacement                           `xml:"placement"`
 	RamdiskId           *string                                  `xml:"ramdiskId"`
 	SubnetId            *string                                  `xml:"subnetId"`
+	SecurityGroups      []*GroupIdentifier                       `xml:"groupSet>item"`
 	Monitoring          *RunInstancesMonitoringEnabled           `xml:"monitoring"`
 }
 
 // LaunchTemplate is the structure of that name in the model.
 type LaunchTemplate struct {
-	LaunchTemplateId     *string    `xml:"launchTemplateId"`
-	LaunchTemplateName   *string    `xml:"launchTemplateName"`
-	CreateTime           *time.Time `xml:"createTime"`
-	CreatedBy            *string    `xml:"createdBy"`
-	DefaultVersionNumber *int64     `xml:"defaultVersionNumber"`
-	LatestVersionNumber  *int64     `xml:"latestVersionNumber"`
-	Tags                 []*Tag     `xml:"tagSet>item"`
+	LaunchTemplateId     *string           `xml:"launchTemplateId"`
+	LaunchTemplateName   *string           `xml:"launchTemplateName"`
+	CreateTime           *time.Time        `xml:"createTime"`
+	CreatedBy            *string           `xml:"createdBy"`
+	DefaultVersionNumber *int64            `xml:"defaultVersionNumber"`
+	LatestVersionNumber  *int64            `xml:"latestVersionNumber"`
+	Tags                 []*Tag            `xml:"tagSet>item"`
+	Operator             *OperatorResponse `xml:"operator"`
 }
 
 // LaunchTemplateAndOverridesResponse is the structure of that name in the model.
@@ -4605,14 +4899,16 @@ type LaunchTemplateCpuOptionsRequest struct {
 
 // LaunchTemplateEbsBlockDevice is the structure of that name in the model.
 type LaunchTemplateEbsBlockDevice struct {
-	Encrypted           *bool   `xml:"encrypted"`
-	DeleteOnTermination *bool   `xml:"deleteOnTermination"`
-	Iops                *int64  `xml:"iops"`
-	KmsKeyId            *string `xml:"kmsKeyId"`
-	SnapshotId          *string `xml:"snapshotId"`
-	VolumeSize          *int64  `xml:"volumeSize"`
-	VolumeType          *string `xml:"volumeType"`
-	Throughput          *int64  `xml:"throughput"`
+	Encrypted                *bool   `xml:"encrypted"`
+	DeleteOnTermination      *bool   `xml:"deleteOnTermination"`
+	Iops                     *int64  `xml:"iops"`
+	KmsKeyId                 *string `xml:"kmsKeyId"`
+	SnapshotId               *string `xml:"snapshotId"`
+	VolumeSize               *int64  `xml:"volumeSize"`
+	VolumeType               *string `xml:"volumeType"`
+	Throughput               *int64  `xml:"throughput"`
+	VolumeInitializationRate *int64  `xml:"volumeInitializationRate"`
+	EbsCardIndex             *int64  `xml:"ebsCardIndex"`
 }
 
 // LaunchTemplateEbsBlockDeviceRequest is the structure of that name in the model.
@@ -4747,6 +5043,7 @@ type LaunchTemplateInstanceNetworkInterfaceSpecification struct {
 	PrimaryIpv6                     *bool                              `xml:"primaryIpv6"`
 	EnaSrdSpecification             *LaunchTemplateEnaSrdSpecification `xml:"enaSrdSpecification"`
 	ConnectionTrackingSpecification *ConnectionTrackingSpecification   `xml:"connectionTrackingSpecification"`
+	EnaQueueCount                   *int64                             `xml:"enaQueueCount"`
 }
 
 // LaunchTemplateInstanceNetworkInterfaceSpecificationRequest is the structure of that name in the model.
@@ -4775,6 +5072,17 @@ type LaunchTemplateInstanceNetworkInterfaceSpecificationRequest struct {
 	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest
 }
 
+// LaunchTemplateInstanceSecondaryInterfaceSpecification is the structure of that name in the model.
+type LaunchTemplateInstanceSecondaryInterfaceSpecification struct {
+	DeleteOnTermination   *bool                                              `xml:"deleteOnTermination"`
+	DeviceIndex           *int64                                             `xml:"deviceIndex"`
+	PrivateIpAddresses    []*SecondaryInterfacePrivateIpAddressSpecification `xml:"privateIpAddressesSet>item"`
+	PrivateIpAddressCount *int64                                             `xml:"privateIpAddressCount"`
+	SecondarySubnetId     *string                                            `xml:"secondarySubnetId"`
+	InterfaceType         *string                                            `xml:"interfaceType"`
+	NetworkCardIndex      *int64                                             `xml:"networkCardIndex"`
+}
+
 // LaunchTemplateLicenseConfiguration is the structure of that name in the model.
 type LaunchTemplateLicenseConfiguration struct {
 	LicenseConfigurationArn *string `xml:"licenseConfigurationArn"`
@@ -4783,6 +5091,11 @@ type LaunchTemplateLicenseConfiguration struct {
 // LaunchTemplateLicenseConfigurationRequest is the structure of that name in the model.
 type LaunchTemplateLicenseConfigurationRequest struct {
 	LicenseConfigurationArn *string
+}
+
+// LaunchTemplateNetworkPerformanceOptions is the structure of that name in the model.
+type LaunchTemplateNetworkPerformanceOptions struct {
+	BandwidthWeighting *string `xml:"bandwidthWeighting"`
 }
 
 // LaunchTemplateOverrides is the structure of that name in the model.
@@ -4794,11 +5107,13 @@ type LaunchTemplateOverrides struct {
 	WeightedCapacity     *float64              `xml:"weightedCapacity"`
 	Priority             *float64              `xml:"priority"`
 	InstanceRequirements *InstanceRequirements `xml:"instanceRequirements"`
+	AvailabilityZoneId   *string               `xml:"availabilityZoneId"`
 }
 
 // LaunchTemplatePlacement is the structure of that name in the model.
 type LaunchTemplatePlacement struct {
 	AvailabilityZone     *string `xml:"availabilityZone"`
+	AvailabilityZoneId   *string `xml:"availabilityZoneId"`
 	Affinity             *string `xml:"affinity"`
 	GroupName            *string `xml:"groupName"`
 	HostId               *string `xml:"hostId"`
@@ -4883,6 +5198,7 @@ type LaunchTemplateVersion struct {
 	CreatedBy          *string                     `xml:"createdBy"`
 	DefaultVersion     *bool                       `xml:"defaultVersion"`
 	LaunchTemplateData *ResponseLaunchTemplateData `xml:"launchTemplateData"`
+	Operator           *OperatorResponse           `xml:"operator"`
 }
 
 // LaunchTemplatesMonitoring is the structure of that name in the model.
@@ -4990,16 +5306,18 @@ type LockedSnapshotsInfo struct {
 
 // ManagedPrefixList is the structure of that name in the model.
 type ManagedPrefixList struct {
-	PrefixListId   *string `xml:"prefixListId"`
-	AddressFamily  *string `xml:"addressFamily"`
-	State          *string `xml:"state"`
-	StateMessage   *string `xml:"stateMessage"`
-	PrefixListArn  *string `xml:"prefixListArn"`
-	PrefixListName *string `xml:"prefixListName"`
-	MaxEntries     *int64  `xml:"maxEntries"`
-	Version        *int64  `xml:"version"`
-	Tags           []*Tag  `xml:"tagSet>item"`
-	OwnerId        *string `xml:"ownerId"`
+	PrefixListId                      *string `xml:"prefixListId"`
+	AddressFamily                     *string `xml:"addressFamily"`
+	State                             *string `xml:"state"`
+	StateMessage                      *string `xml:"stateMessage"`
+	PrefixListArn                     *string `xml:"prefixListArn"`
+	PrefixListName                    *string `xml:"prefixListName"`
+	MaxEntries                        *int64  `xml:"maxEntries"`
+	Version                           *int64  `xml:"version"`
+	Tags                              []*Tag  `xml:"tagSet>item"`
+	OwnerId                           *string `xml:"ownerId"`
+	IpamPrefixListResolverTargetId    *string `xml:"ipamPrefixListResolverTargetId"`
+	IpamPrefixListResolverSyncEnabled *bool   `xml:"ipamPrefixListResolverSyncEnabled"`
 }
 
 // MediaAcceleratorInfo is the structure of that name in the model.
@@ -5075,7 +5393,9 @@ type ModifyCapacityReservationRequest struct {
 
 // ModifyCapacityReservationResult is the structure of that name in the model.
 type ModifyCapacityReservationResult struct {
-	Return *bool `xml:"return"`
+	Return            *bool                                 `xml:"return"`
+	AdjustmentStatus  *string                               `xml:"adjustmentStatus"`
+	AdjustmentDetails *CapacityReservationAdjustmentDetails `xml:"adjustmentDetails"`
 }
 
 // ModifyEbsDefaultKmsKeyIdRequest is the structure of that name in the model.
@@ -5106,12 +5426,12 @@ type ModifyFleetResult struct {
 
 // ModifyHostsRequest is the structure of that name in the model.
 type ModifyHostsRequest struct {
-	AutoPlacement   *string
-	HostIds         []string
 	HostRecovery    *string
 	InstanceType    *string
 	InstanceFamily  *string
 	HostMaintenance *string
+	HostIds         []string
+	AutoPlacement   *string
 }
 
 // ModifyHostsResult is the structure of that name in the model.
@@ -5131,31 +5451,31 @@ type ModifyImageAttributeRequest struct {
 	UserGroups             []string
 	UserIds                []string
 	Value                  *string
-	DryRun                 *bool
 	OrganizationArns       []string
 	OrganizationalUnitArns []string
 	ImdsSupport            *AttributeValue
+	DryRun                 *bool
 }
 
 // ModifyInstanceAttributeRequest is the structure of that name in the model.
 type ModifyInstanceAttributeRequest struct {
 	SourceDestCheck                   *AttributeBooleanValue
+	DisableApiStop                    *AttributeBooleanValue
+	DryRun                            *bool
+	InstanceId                        *string
 	Attribute                         *string
+	Value                             *string
 	BlockDeviceMappings               []*InstanceBlockDeviceMappingSpecification
 	DisableApiTermination             *AttributeBooleanValue
-	DryRun                            *bool
-	EbsOptimized                      *AttributeBooleanValue
-	EnaSupport                        *AttributeBooleanValue
-	Groups                            []string
-	InstanceId                        *string
-	InstanceInitiatedShutdownBehavior *AttributeValue
 	InstanceType                      *AttributeValue
 	Kernel                            *AttributeValue
 	Ramdisk                           *AttributeValue
+	UserData                          *SecureBlobAttributeValue
+	InstanceInitiatedShutdownBehavior *AttributeValue
+	Groups                            []string
+	EbsOptimized                      *AttributeBooleanValue
 	SriovNetSupport                   *AttributeValue
-	UserData                          *BlobAttributeValue
-	Value                             *string
-	DisableApiStop                    *AttributeBooleanValue
+	EnaSupport                        *AttributeBooleanValue
 }
 
 // ModifyInstanceCapacityReservationAttributesRequest is the structure of that name in the model.
@@ -5209,8 +5529,9 @@ type ModifyInstanceMaintenanceOptionsRequest struct {
 
 // ModifyInstanceMaintenanceOptionsResult is the structure of that name in the model.
 type ModifyInstanceMaintenanceOptionsResult struct {
-	InstanceId   *string `xml:"instanceId"`
-	AutoRecovery *string `xml:"autoRecovery"`
+	InstanceId      *string `xml:"instanceId"`
+	AutoRecovery    *string `xml:"autoRecovery"`
+	RebootMigration *string `xml:"rebootMigration"`
 }
 
 // ModifyInstanceMetadataDefaultsRequest is the structure of that name in the model.
@@ -5246,14 +5567,14 @@ type ModifyInstanceMetadataOptionsResult struct {
 
 // ModifyInstancePlacementRequest is the structure of that name in the model.
 type ModifyInstancePlacementRequest struct {
-	Affinity             *string
 	GroupName            *string
-	HostId               *string
-	InstanceId           *string
-	Tenancy              *string
 	PartitionNumber      *int64
 	HostResourceGroupArn *string
 	GroupId              *string
+	InstanceId           *string
+	Tenancy              *string
+	Affinity             *string
+	HostId               *string
 }
 
 // ModifyInstancePlacementResult is the structure of that name in the model.
@@ -5293,16 +5614,16 @@ type ModifyManagedPrefixListResult struct {
 
 // ModifyNetworkInterfaceAttributeRequest is the structure of that name in the model.
 type ModifyNetworkInterfaceAttributeRequest struct {
-	Attachment                      *NetworkInterfaceAttachmentChanges
-	Description                     *AttributeValue
-	DryRun                          *bool
-	Groups                          []string
-	NetworkInterfaceId              *string
-	SourceDestCheck                 *AttributeBooleanValue
 	EnaSrdSpecification             *EnaSrdSpecification
 	EnablePrimaryIpv6               *bool
 	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest
 	AssociatePublicIpAddress        *bool
+	DryRun                          *bool
+	NetworkInterfaceId              *string
+	Description                     *AttributeValue
+	SourceDestCheck                 *AttributeBooleanValue
+	Groups                          []string
+	Attachment                      *NetworkInterfaceAttachmentChanges
 }
 
 // ModifyPrivateDnsNameOptionsRequest is the structure of that name in the model.
@@ -5357,12 +5678,12 @@ type ModifySnapshotTierResult struct {
 
 // ModifySpotFleetRequestRequest is the structure of that name in the model.
 type ModifySpotFleetRequestRequest struct {
-	ExcessCapacityTerminationPolicy *string
 	LaunchTemplateConfigs           []*LaunchTemplateConfig
-	SpotFleetRequestId              *string
-	TargetCapacity                  *int64
 	OnDemandTargetCapacity          *int64
 	Context                         *string
+	SpotFleetRequestId              *string
+	TargetCapacity                  *int64
+	ExcessCapacityTerminationPolicy *string
 }
 
 // ModifySpotFleetRequestResponse is the structure of that name in the model.
@@ -5460,18 +5781,23 @@ type Monitoring struct {
 
 // NatGateway is the structure of that name in the model.
 type NatGateway struct {
-	CreateTime           *time.Time            `xml:"createTime"`
-	DeleteTime           *time.Time            `xml:"deleteTime"`
-	FailureCode          *string               `xml:"failureCode"`
-	FailureMessage       *string               `xml:"failureMessage"`
-	NatGatewayAddresses  []*NatGatewayAddress  `xml:"natGatewayAddressSet>item"`
-	NatGatewayId         *string               `xml:"natGatewayId"`
-	ProvisionedBandwidth *ProvisionedBandwidth `xml:"provisionedBandwidth"`
-	State                *string               `xml:"state"`
-	SubnetId             *string               `xml:"subnetId"`
-	VpcId                *string               `xml:"vpcId"`
-	Tags                 []*Tag                `xml:"tagSet>item"`
-	ConnectivityType     *string               `xml:"connectivityType"`
+	CreateTime           *time.Time                     `xml:"createTime"`
+	DeleteTime           *time.Time                     `xml:"deleteTime"`
+	FailureCode          *string                        `xml:"failureCode"`
+	FailureMessage       *string                        `xml:"failureMessage"`
+	NatGatewayAddresses  []*NatGatewayAddress           `xml:"natGatewayAddressSet>item"`
+	NatGatewayId         *string                        `xml:"natGatewayId"`
+	ProvisionedBandwidth *ProvisionedBandwidth          `xml:"provisionedBandwidth"`
+	State                *string                        `xml:"state"`
+	SubnetId             *string                        `xml:"subnetId"`
+	VpcId                *string                        `xml:"vpcId"`
+	Tags                 []*Tag                         `xml:"tagSet>item"`
+	ConnectivityType     *string                        `xml:"connectivityType"`
+	AvailabilityMode     *string                        `xml:"availabilityMode"`
+	AutoScalingIps       *string                        `xml:"autoScalingIps"`
+	AutoProvisionZones   *string                        `xml:"autoProvisionZones"`
+	AttachedAppliances   []*NatGatewayAttachedAppliance `xml:"attachedApplianceSet>item"`
+	RouteTableId         *string                        `xml:"routeTableId"`
 }
 
 // NatGatewayAddress is the structure of that name in the model.
@@ -5484,6 +5810,19 @@ type NatGatewayAddress struct {
 	IsPrimary          *bool   `xml:"isPrimary"`
 	FailureMessage     *string `xml:"failureMessage"`
 	Status             *string `xml:"status"`
+	AvailabilityZone   *string `xml:"availabilityZone"`
+	AvailabilityZoneId *string `xml:"availabilityZoneId"`
+}
+
+// NatGatewayAttachedAppliance is the structure of that name in the model.
+type NatGatewayAttachedAppliance struct {
+	Type              *string `xml:"type"`
+	ApplianceArn      *string `xml:"applianceArn"`
+	VpcEndpointId     *string `xml:"vpcEndpointId"`
+	AttachmentState   *string `xml:"attachmentState"`
+	ModificationState *string `xml:"modificationState"`
+	FailureCode       *string `xml:"failureCode"`
+	FailureMessage    *string `xml:"failureMessage"`
 }
 
 // NetworkAcl is the structure of that name in the model.
@@ -5530,28 +5869,39 @@ type NetworkBandwidthGbpsRequest struct {
 
 // NetworkCardInfo is the structure of that name in the model.
 type NetworkCardInfo struct {
-	NetworkCardIndex         *int64   `xml:"networkCardIndex"`
-	NetworkPerformance       *string  `xml:"networkPerformance"`
-	MaximumNetworkInterfaces *int64   `xml:"maximumNetworkInterfaces"`
-	BaselineBandwidthInGbps  *float64 `xml:"baselineBandwidthInGbps"`
-	PeakBandwidthInGbps      *float64 `xml:"peakBandwidthInGbps"`
+	NetworkCardIndex                    *int64   `xml:"networkCardIndex"`
+	NetworkPerformance                  *string  `xml:"networkPerformance"`
+	MaximumNetworkInterfaces            *int64   `xml:"maximumNetworkInterfaces"`
+	AdditionalFlexibleNetworkInterfaces *int64   `xml:"additionalFlexibleNetworkInterfaces"`
+	BaselineBandwidthInGbps             *float64 `xml:"baselineBandwidthInGbps"`
+	PeakBandwidthInGbps                 *float64 `xml:"peakBandwidthInGbps"`
+	DefaultEnaQueueCountPerInterface    *int64   `xml:"defaultEnaQueueCountPerInterface"`
+	MaximumEnaQueueCount                *int64   `xml:"maximumEnaQueueCount"`
+	MaximumEnaQueueCountPerInterface    *int64   `xml:"maximumEnaQueueCountPerInterface"`
+	InterfaceTypes                      []string `xml:"interfaceTypeSet>item"`
 }
 
 // NetworkInfo is the structure of that name in the model.
 type NetworkInfo struct {
-	NetworkPerformance           *string            `xml:"networkPerformance"`
-	MaximumNetworkInterfaces     *int64             `xml:"maximumNetworkInterfaces"`
-	MaximumNetworkCards          *int64             `xml:"maximumNetworkCards"`
-	DefaultNetworkCardIndex      *int64             `xml:"defaultNetworkCardIndex"`
-	NetworkCards                 []*NetworkCardInfo `xml:"networkCards>item"`
-	Ipv4AddressesPerInterface    *int64             `xml:"ipv4AddressesPerInterface"`
-	Ipv6AddressesPerInterface    *int64             `xml:"ipv6AddressesPerInterface"`
-	Ipv6Supported                *bool              `xml:"ipv6Supported"`
-	EnaSupport                   *string            `xml:"enaSupport"`
-	EfaSupported                 *bool              `xml:"efaSupported"`
-	EfaInfo                      *EfaInfo           `xml:"efaInfo"`
-	EncryptionInTransitSupported *bool              `xml:"encryptionInTransitSupported"`
-	EnaSrdSupported              *bool              `xml:"enaSrdSupported"`
+	NetworkPerformance                 *string                                 `xml:"networkPerformance"`
+	MaximumNetworkInterfaces           *int64                                  `xml:"maximumNetworkInterfaces"`
+	MaximumNetworkCards                *int64                                  `xml:"maximumNetworkCards"`
+	DefaultNetworkCardIndex            *int64                                  `xml:"defaultNetworkCardIndex"`
+	NetworkCards                       []*NetworkCardInfo                      `xml:"networkCards>item"`
+	Ipv4AddressesPerInterface          *int64                                  `xml:"ipv4AddressesPerInterface"`
+	Ipv6AddressesPerInterface          *int64                                  `xml:"ipv6AddressesPerInterface"`
+	Ipv6Supported                      *bool                                   `xml:"ipv6Supported"`
+	EnaSupport                         *string                                 `xml:"enaSupport"`
+	EfaSupported                       *bool                                   `xml:"efaSupported"`
+	EfaInfo                            *EfaInfo                                `xml:"efaInfo"`
+	EncryptionInTransitSupported       *bool                                   `xml:"encryptionInTransitSupported"`
+	EnaSrdSupported                    *bool                                   `xml:"enaSrdSupported"`
+	BandwidthWeightings                []string                                `xml:"bandwidthWeightings>item"`
+	FlexibleEnaQueuesSupport           *string                                 `xml:"flexibleEnaQueuesSupport"`
+	ConnectionTrackingConfiguration    *DefaultConnectionTrackingConfiguration `xml:"connectionTrackingConfiguration"`
+	SecondaryNetworkSupported          *bool                                   `xml:"secondaryNetworkSupported"`
+	MaximumSecondaryNetworkInterfaces  *int64                                  `xml:"maximumSecondaryNetworkInterfaces"`
+	Ipv4AddressesPerSecondaryInterface *int64                                  `xml:"ipv4AddressesPerSecondaryInterface"`
 }
 
 // NetworkInsightsAnalysis is the structure of that name in the model.
@@ -5561,6 +5911,7 @@ type NetworkInsightsAnalysis struct {
 	NetworkInsightsPathId      *string              `xml:"networkInsightsPathId"`
 	AdditionalAccounts         []string             `xml:"additionalAccountSet>item"`
 	FilterInArns               []string             `xml:"filterInArnSet>item"`
+	FilterOutArns              []string             `xml:"filterOutArnSet>item"`
 	StartDate                  *time.Time           `xml:"startDate"`
 	Status                     *string              `xml:"status"`
 	StatusMessage              *string              `xml:"statusMessage"`
@@ -5607,6 +5958,8 @@ type NetworkInterface struct {
 	OutpostArn                      *string                             `xml:"outpostArn"`
 	OwnerId                         *string                             `xml:"ownerId"`
 	PrivateDnsName                  *string                             `xml:"privateDnsName"`
+	PublicDnsName                   *string                             `xml:"publicDnsName"`
+	PublicIpDnsNameOptions          *PublicIpDnsNameOptions             `xml:"publicIpDnsNameOptions"`
 	PrivateIpAddress                *string                             `xml:"privateIpAddress"`
 	PrivateIpAddresses              []*NetworkInterfacePrivateIpAddress `xml:"privateIpAddressesSet>item"`
 	Ipv4Prefixes                    []*Ipv4PrefixSpecification          `xml:"ipv4PrefixSet>item"`
@@ -5621,6 +5974,9 @@ type NetworkInterface struct {
 	DenyAllIgwTraffic               *bool                               `xml:"denyAllIgwTraffic"`
 	Ipv6Native                      *bool                               `xml:"ipv6Native"`
 	Ipv6Address                     *string                             `xml:"ipv6Address"`
+	Operator                        *OperatorResponse                   `xml:"operator"`
+	AssociatedSubnets               []string                            `xml:"associatedSubnetSet>item"`
+	AvailabilityZoneId              *string                             `xml:"availabilityZoneId"`
 }
 
 // NetworkInterfaceAssociation is the structure of that name in the model.
@@ -5645,12 +6001,14 @@ type NetworkInterfaceAttachment struct {
 	InstanceOwnerId     *string                        `xml:"instanceOwnerId"`
 	Status              *string                        `xml:"status"`
 	EnaSrdSpecification *AttachmentEnaSrdSpecification `xml:"enaSrdSpecification"`
+	EnaQueueCount       *int64                         `xml:"enaQueueCount"`
 }
 
 // NetworkInterfaceAttachmentChanges is the structure of that name in the model.
 type NetworkInterfaceAttachmentChanges struct {
-	AttachmentId        *string
-	DeleteOnTermination *bool
+	DefaultEnaQueueCount *bool
+	AttachmentId         *string
+	DeleteOnTermination  *bool
 }
 
 // NetworkInterfaceCount is the structure of that name in the model.
@@ -5667,8 +6025,9 @@ type NetworkInterfaceCountRequest struct {
 
 // NetworkInterfaceIpv6Address is the structure of that name in the model.
 type NetworkInterfaceIpv6Address struct {
-	Ipv6Address   *string `xml:"ipv6Address"`
-	IsPrimaryIpv6 *bool   `xml:"isPrimaryIpv6"`
+	Ipv6Address       *string `xml:"ipv6Address"`
+	PublicIpv6DnsName *string `xml:"publicIpv6DnsName"`
+	IsPrimaryIpv6     *bool   `xml:"isPrimaryIpv6"`
 }
 
 // NetworkInterfacePrivateIpAddress is the structure of that name in the model.
@@ -5735,6 +6094,13 @@ type OnDemandOptionsRequest struct {
 	MaxTotalPrice              *string
 }
 
+// OperatorResponse is the structure of that name in the model.
+type OperatorResponse struct {
+	Managed         *bool   `xml:"managed"`
+	Principal       *string `xml:"principal"`
+	HiddenByDefault *bool   `xml:"hiddenByDefault"`
+}
+
 // PathComponent is the structure of that name in the model.
 type PathComponent struct {
 	SequenceNumber                *int64                         `xml:"sequenceNumber"`
@@ -5789,9 +6155,14 @@ type PeeringConnectionOptionsRequest struct {
 	AllowEgressFromLocalVpcToRemoteClassicLink *bool
 }
 
+// PerformanceFactorReference is the structure of that name in the model.
+type PerformanceFactorReference struct {
+	InstanceFamily *string `xml:"instanceFamily"`
+}
+
 // Placement is the structure of that name in the model.
 type Placement struct {
-	AvailabilityZone     *string `xml:"availabilityZone"`
+	AvailabilityZoneId   *string `xml:"availabilityZoneId"`
 	Affinity             *string `xml:"affinity"`
 	GroupName            *string `xml:"groupName"`
 	PartitionNumber      *int64  `xml:"partitionNumber"`
@@ -5800,18 +6171,22 @@ type Placement struct {
 	SpreadDomain         *string `xml:"spreadDomain"`
 	HostResourceGroupArn *string `xml:"hostResourceGroupArn"`
 	GroupId              *string `xml:"groupId"`
+	AvailabilityZone     *string `xml:"availabilityZone"`
 }
 
 // PlacementGroup is the structure of that name in the model.
 type PlacementGroup struct {
-	GroupName      *string `xml:"groupName"`
-	State          *string `xml:"state"`
-	Strategy       *string `xml:"strategy"`
-	PartitionCount *int64  `xml:"partitionCount"`
-	GroupId        *string `xml:"groupId"`
-	Tags           []*Tag  `xml:"tagSet>item"`
-	GroupArn       *string `xml:"groupArn"`
-	SpreadLevel    *string `xml:"spreadLevel"`
+	GroupName      *string           `xml:"groupName"`
+	State          *string           `xml:"state"`
+	Strategy       *string           `xml:"strategy"`
+	PartitionCount *int64            `xml:"partitionCount"`
+	GroupId        *string           `xml:"groupId"`
+	Tags           []*Tag            `xml:"tagSet>item"`
+	GroupArn       *string           `xml:"groupArn"`
+	SpreadLevel    *string           `xml:"spreadLevel"`
+	LinkedGroupId  *string           `xml:"linkedGroupId"`
+	Operator       *OperatorResponse `xml:"operator"`
+	ParentGroupId  *string           `xml:"parentGroupId"`
 }
 
 // PlacementGroupInfo is the structure of that name in the model.
@@ -5917,6 +6292,14 @@ type PtrUpdateStatus struct {
 	Reason *string `xml:"reason"`
 }
 
+// PublicIpDnsNameOptions is the structure of that name in the model.
+type PublicIpDnsNameOptions struct {
+	DnsHostnameType        *string `xml:"dnsHostnameType"`
+	PublicIpv4DnsName      *string `xml:"publicIpv4DnsName"`
+	PublicIpv6DnsName      *string `xml:"publicIpv6DnsName"`
+	PublicDualStackDnsName *string `xml:"publicDualStackDnsName"`
+}
+
 // RebootInstancesRequest is the structure of that name in the model.
 type RebootInstancesRequest struct {
 	InstanceIds []string
@@ -5934,31 +6317,37 @@ type ReferencedSecurityGroup struct {
 
 // Region is the structure of that name in the model.
 type Region struct {
-	Endpoint    *string `xml:"regionEndpoint"`
-	RegionName  *string `xml:"regionName"`
-	OptInStatus *string `xml:"optInStatus"`
+	OptInStatus *string            `xml:"optInStatus"`
+	Geography   []*RegionGeography `xml:"geographySet>item"`
+	RegionName  *string            `xml:"regionName"`
+	Endpoint    *string            `xml:"regionEndpoint"`
+}
+
+// RegionGeography is the structure of that name in the model.
+type RegionGeography struct {
+	Name *string `xml:"name"`
 }
 
 // RegisterImageRequest is the structure of that name in the model.
 type RegisterImageRequest struct {
 	ImageLocation       *string
-	Architecture        *string
-	BlockDeviceMappings []*BlockDeviceMapping
-	Description         *string
-	DryRun              *bool
-	EnaSupport          *bool
-	KernelId            *string
-	Name                *string
 	BillingProducts     []string
-	RamdiskId           *string
-	RootDeviceName      *string
-	SriovNetSupport     *string
-	VirtualizationType  *string
 	BootMode            *string
 	TpmSupport          *string
 	UefiData            *string
 	ImdsSupport         *string
 	TagSpecifications   []*TagSpecification
+	DryRun              *bool
+	Name                *string
+	Description         *string
+	Architecture        *string
+	KernelId            *string
+	RamdiskId           *string
+	RootDeviceName      *string
+	BlockDeviceMappings []*BlockDeviceMapping
+	VirtualizationType  *string
+	SriovNetSupport     *string
+	EnaSupport          *bool
 }
 
 // RegisterImageResult is the structure of that name in the model.
@@ -6025,8 +6414,8 @@ type ReplaceImageCriteriaInAllowedImagesSettingsResult struct {
 
 // ReplaceNetworkAclAssociationRequest is the structure of that name in the model.
 type ReplaceNetworkAclAssociationRequest struct {
-	AssociationId *string
 	DryRun        *bool
+	AssociationId *string
 	NetworkAclId  *string
 }
 
@@ -6037,16 +6426,16 @@ type ReplaceNetworkAclAssociationResult struct {
 
 // ReplaceNetworkAclEntryRequest is the structure of that name in the model.
 type ReplaceNetworkAclEntryRequest struct {
-	CidrBlock     *string
 	DryRun        *bool
-	Egress        *bool
-	IcmpTypeCode  *IcmpTypeCode
-	Ipv6CidrBlock *string
 	NetworkAclId  *string
-	PortRange     *PortRange
+	RuleNumber    *int64
 	Protocol      *string
 	RuleAction    *string
-	RuleNumber    *int64
+	Egress        *bool
+	CidrBlock     *string
+	Ipv6CidrBlock *string
+	IcmpTypeCode  *IcmpTypeCode
+	PortRange     *PortRange
 }
 
 // ReplaceRootVolumeTask is the structure of that name in the model.
@@ -6064,29 +6453,29 @@ type ReplaceRootVolumeTask struct {
 
 // ReplaceRouteRequest is the structure of that name in the model.
 type ReplaceRouteRequest struct {
-	DestinationCidrBlock        *string
-	DestinationIpv6CidrBlock    *string
 	DestinationPrefixListId     *string
-	DryRun                      *bool
 	VpcEndpointId               *string
-	EgressOnlyInternetGatewayId *string
-	GatewayId                   *string
-	InstanceId                  *string
 	LocalTarget                 *bool
-	NatGatewayId                *string
 	TransitGatewayId            *string
 	LocalGatewayId              *string
 	CarrierGatewayId            *string
-	NetworkInterfaceId          *string
-	RouteTableId                *string
-	VpcPeeringConnectionId      *string
 	CoreNetworkArn              *string
+	DryRun                      *bool
+	RouteTableId                *string
+	DestinationCidrBlock        *string
+	GatewayId                   *string
+	DestinationIpv6CidrBlock    *string
+	EgressOnlyInternetGatewayId *string
+	InstanceId                  *string
+	NetworkInterfaceId          *string
+	VpcPeeringConnectionId      *string
+	NatGatewayId                *string
 }
 
 // ReplaceRouteTableAssociationRequest is the structure of that name in the model.
 type ReplaceRouteTableAssociationRequest struct {
-	AssociationId *string
 	DryRun        *bool
+	AssociationId *string
 	RouteTableId  *string
 }
 
@@ -6150,19 +6539,19 @@ type RequestSpotFleetResponse struct {
 
 // RequestSpotInstancesRequest is the structure of that name in the model.
 type RequestSpotInstancesRequest struct {
-	AvailabilityZoneGroup        *string
-	BlockDurationMinutes         *int64
-	ClientToken                  *string
-	DryRun                       *bool
-	InstanceCount                *int64
-	LaunchGroup                  *string
 	LaunchSpecification          *RequestSpotLaunchSpecification
+	TagSpecifications            []*TagSpecification
+	InstanceInterruptionBehavior *string
+	DryRun                       *bool
 	SpotPrice                    *string
+	ClientToken                  *string
+	InstanceCount                *int64
 	Type                         *string
 	ValidFrom                    *time.Time
 	ValidUntil                   *time.Time
-	TagSpecifications            []*TagSpecification
-	InstanceInterruptionBehavior *string
+	LaunchGroup                  *string
+	AvailabilityZoneGroup        *string
+	BlockDurationMinutes         *int64
 }
 
 // RequestSpotInstancesResult is the structure of that name in the model.
@@ -6192,11 +6581,23 @@ type RequestSpotLaunchSpecification struct {
 
 // Reservation is the structure of that name in the model.
 type Reservation struct {
-	Groups        []*GroupIdentifier `xml:"groupSet>item"`
-	Instances     []*Instance        `xml:"instancesSet>item"`
+	ReservationId *string            `xml:"reservationId"`
 	OwnerId       *string            `xml:"ownerId"`
 	RequesterId   *string            `xml:"requesterId"`
-	ReservationId *string            `xml:"reservationId"`
+	Groups        []*GroupIdentifier `xml:"groupSet>item"`
+	Instances     []*Instance        `xml:"instancesSet>item"`
+}
+
+// ReservedCapacityFallbackOptions is the structure of that name in the model.
+type ReservedCapacityFallbackOptions struct {
+	MarketTypes []string `xml:"marketTypeSet>item"`
+}
+
+// ReservedCapacityOptions is the structure of that name in the model.
+type ReservedCapacityOptions struct {
+	AllocationStrategy              *string                          `xml:"allocationStrategy"`
+	ReservationTypes                []string                         `xml:"reservationTypeSet>item"`
+	ReservedCapacityFallbackOptions *ReservedCapacityFallbackOptions `xml:"reservedCapacityFallbackOptions"`
 }
 
 // ResetAddressAttributeRequest is the structure of that name in the model.
@@ -6223,9 +6624,9 @@ type ResetEbsDefaultKmsKeyIdResult struct {
 
 // ResetInstanceAttributeRequest is the structure of that name in the model.
 type ResetInstanceAttributeRequest struct {
-	Attribute  *string
 	DryRun     *bool
 	InstanceId *string
+	Attribute  *string
 }
 
 // ResetNetworkInterfaceAttributeRequest is the structure of that name in the model.
@@ -6250,37 +6651,40 @@ type ResponseError struct {
 
 // ResponseLaunchTemplateData is the structure of that name in the model.
 type ResponseLaunchTemplateData struct {
-	KernelId                          *string                                                 `xml:"kernelId"`
-	EbsOptimized                      *bool                                                   `xml:"ebsOptimized"`
-	IamInstanceProfile                *LaunchTemplateIamInstanceProfileSpecification          `xml:"iamInstanceProfile"`
-	BlockDeviceMappings               []*LaunchTemplateBlockDeviceMapping                     `xml:"blockDeviceMappingSet>item"`
-	NetworkInterfaces                 []*LaunchTemplateInstanceNetworkInterfaceSpecification  `xml:"networkInterfaceSet>item"`
-	ImageId                           *string                                                 `xml:"imageId"`
-	InstanceType                      *string                                                 `xml:"instanceType"`
-	KeyName                           *string                                                 `xml:"keyName"`
-	Monitoring                        *LaunchTemplatesMonitoring                              `xml:"monitoring"`
-	Placement                         *LaunchTemplatePlacement                                `xml:"placement"`
-	RamDiskId                         *string                                                 `xml:"ramDiskId"`
-	DisableApiTermination             *bool                                                   `xml:"disableApiTermination"`
-	InstanceInitiatedShutdownBehavior *string                                                 `xml:"instanceInitiatedShutdownBehavior"`
-	UserData                          *string                                                 `xml:"userData"`
-	TagSpecifications                 []*LaunchTemplateTagSpecification                       `xml:"tagSpecificationSet>item"`
-	ElasticGpuSpecifications          []*ElasticGpuSpecificationResponse                      `xml:"elasticGpuSpecificationSet>item"`
-	ElasticInferenceAccelerators      []*LaunchTemplateElasticInferenceAcceleratorResponse    `xml:"elasticInferenceAcceleratorSet>item"`
-	SecurityGroupIds                  []string                                                `xml:"securityGroupIdSet>item"`
-	SecurityGroups                    []string                                                `xml:"securityGroupSet>item"`
-	InstanceMarketOptions             *LaunchTemplateInstanceMarketOptions                    `xml:"instanceMarketOptions"`
-	CreditSpecification               *CreditSpecification                                    `xml:"creditSpecification"`
-	CpuOptions                        *LaunchTemplateCpuOptions                               `xml:"cpuOptions"`
-	CapacityReservationSpecification  *LaunchTemplateCapacityReservationSpecificationResponse `xml:"capacityReservationSpecification"`
-	LicenseSpecifications             []*LaunchTemplateLicenseConfiguration                   `xml:"licenseSet>item"`
-	HibernationOptions                *LaunchTemplateHibernationOptions                       `xml:"hibernationOptions"`
-	MetadataOptions                   *LaunchTemplateInstanceMetadataOptions                  `xml:"metadataOptions"`
-	EnclaveOptions                    *LaunchTemplateEnclaveOptions                           `xml:"enclaveOptions"`
-	InstanceRequirements              *InstanceRequirements                                   `xml:"instanceRequirements"`
-	PrivateDnsNameOptions             *LaunchTemplatePrivateDnsNameOptions                    `xml:"privateDnsNameOptions"`
-	MaintenanceOptions                *LaunchTemplateInstanceMaintenanceOptions               `xml:"maintenanceOptions"`
-	DisableApiStop                    *bool                                                   `xml:"disableApiStop"`
+	KernelId                          *string                                                  `xml:"kernelId"`
+	EbsOptimized                      *bool                                                    `xml:"ebsOptimized"`
+	IamInstanceProfile                *LaunchTemplateIamInstanceProfileSpecification           `xml:"iamInstanceProfile"`
+	BlockDeviceMappings               []*LaunchTemplateBlockDeviceMapping                      `xml:"blockDeviceMappingSet>item"`
+	NetworkInterfaces                 []*LaunchTemplateInstanceNetworkInterfaceSpecification   `xml:"networkInterfaceSet>item"`
+	ImageId                           *string                                                  `xml:"imageId"`
+	InstanceType                      *string                                                  `xml:"instanceType"`
+	KeyName                           *string                                                  `xml:"keyName"`
+	Monitoring                        *LaunchTemplatesMonitoring                               `xml:"monitoring"`
+	Placement                         *LaunchTemplatePlacement                                 `xml:"placement"`
+	RamDiskId                         *string                                                  `xml:"ramDiskId"`
+	DisableApiTermination             *bool                                                    `xml:"disableApiTermination"`
+	InstanceInitiatedShutdownBehavior *string                                                  `xml:"instanceInitiatedShutdownBehavior"`
+	UserData                          *string                                                  `xml:"userData"`
+	TagSpecifications                 []*LaunchTemplateTagSpecification                        `xml:"tagSpecificationSet>item"`
+	ElasticGpuSpecifications          []*ElasticGpuSpecificationResponse                       `xml:"elasticGpuSpecificationSet>item"`
+	ElasticInferenceAccelerators      []*LaunchTemplateElasticInferenceAcceleratorResponse     `xml:"elasticInferenceAcceleratorSet>item"`
+	SecurityGroupIds                  []string                                                 `xml:"securityGroupIdSet>item"`
+	SecurityGroups                    []string                                                 `xml:"securityGroupSet>item"`
+	InstanceMarketOptions             *LaunchTemplateInstanceMarketOptions                     `xml:"instanceMarketOptions"`
+	CreditSpecification               *CreditSpecification                                     `xml:"creditSpecification"`
+	CpuOptions                        *LaunchTemplateCpuOptions                                `xml:"cpuOptions"`
+	CapacityReservationSpecification  *LaunchTemplateCapacityReservationSpecificationResponse  `xml:"capacityReservationSpecification"`
+	LicenseSpecifications             []*LaunchTemplateLicenseConfiguration                    `xml:"licenseSet>item"`
+	HibernationOptions                *LaunchTemplateHibernationOptions                        `xml:"hibernationOptions"`
+	MetadataOptions                   *LaunchTemplateInstanceMetadataOptions                   `xml:"metadataOptions"`
+	EnclaveOptions                    *LaunchTemplateEnclaveOptions                            `xml:"enclaveOptions"`
+	InstanceRequirements              *InstanceRequirements                                    `xml:"instanceRequirements"`
+	PrivateDnsNameOptions             *LaunchTemplatePrivateDnsNameOptions                     `xml:"privateDnsNameOptions"`
+	MaintenanceOptions                *LaunchTemplateInstanceMaintenanceOptions                `xml:"maintenanceOptions"`
+	DisableApiStop                    *bool                                                    `xml:"disableApiStop"`
+	Operator                          *OperatorResponse                                        `xml:"operator"`
+	NetworkPerformanceOptions         *LaunchTemplateNetworkPerformanceOptions                 `xml:"networkPerformanceOptions"`
+	SecondaryInterfaces               []*LaunchTemplateInstanceSecondaryInterfaceSpecification `xml:"secondaryInterfaceSet>item"`
 }
 
 // RestoreImageFromRecycleBinRequest is the structure of that name in the model.
@@ -6357,22 +6761,23 @@ type RestoreVolumeFromRecycleBinResult struct {
 
 // RevokeSecurityGroupEgressRequest is the structure of that name in the model.
 type RevokeSecurityGroupEgressRequest struct {
+	SecurityGroupRuleIds       []string
 	DryRun                     *bool
 	GroupId                    *string
-	IpPermissions              []*IpPermission
-	SecurityGroupRuleIds       []string
-	CidrIp                     *string
-	FromPort                   *int64
-	IpProtocol                 *string
-	ToPort                     *int64
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
+	IpProtocol                 *string
+	FromPort                   *int64
+	ToPort                     *int64
+	CidrIp                     *string
+	IpPermissions              []*IpPermission
 }
 
 // RevokeSecurityGroupEgressResult is the structure of that name in the model.
 type RevokeSecurityGroupEgressResult struct {
-	Return               *bool           `xml:"return"`
-	UnknownIpPermissions []*IpPermission `xml:"unknownIpPermissionSet>item"`
+	Return                    *bool                       `xml:"return"`
+	UnknownIpPermissions      []*IpPermission             `xml:"unknownIpPermissionSet>item"`
+	RevokedSecurityGroupRules []*RevokedSecurityGroupRule `xml:"revokedSecurityGroupRuleSet>item"`
 }
 
 // RevokeSecurityGroupIngressRequest is the structure of that name in the model.
@@ -6386,14 +6791,30 @@ type RevokeSecurityGroupIngressRequest struct {
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
 	ToPort                     *int64
-	DryRun                     *bool
 	SecurityGroupRuleIds       []string
+	DryRun                     *bool
 }
 
 // RevokeSecurityGroupIngressResult is the structure of that name in the model.
 type RevokeSecurityGroupIngressResult struct {
-	Return               *bool           `xml:"return"`
-	UnknownIpPermissions []*IpPermission `xml:"unknownIpPermissionSet>item"`
+	Return                    *bool                       `xml:"return"`
+	UnknownIpPermissions      []*IpPermission             `xml:"unknownIpPermissionSet>item"`
+	RevokedSecurityGroupRules []*RevokedSecurityGroupRule `xml:"revokedSecurityGroupRuleSet>item"`
+}
+
+// RevokedSecurityGroupRule is the structure of that name in the model.
+type RevokedSecurityGroupRule struct {
+	SecurityGroupRuleId *string `xml:"securityGroupRuleId"`
+	GroupId             *string `xml:"groupId"`
+	IsEgress            *bool   `xml:"isEgress"`
+	IpProtocol          *string `xml:"ipProtocol"`
+	FromPort            *int64  `xml:"fromPort"`
+	ToPort              *int64  `xml:"toPort"`
+	CidrIpv4            *string `xml:"cidrIpv4"`
+	CidrIpv6            *string `xml:"cidrIpv6"`
+	PrefixListId        *string `xml:"prefixListId"`
+	ReferencedGroupId   *string `xml:"referencedGroupId"`
+	Description         *string `xml:"description"`
 }
 
 // Route is the structure of that name in the model.
@@ -6414,6 +6835,8 @@ type Route struct {
 	State                       *string `xml:"state"`
 	VpcPeeringConnectionId      *string `xml:"vpcPeeringConnectionId"`
 	CoreNetworkArn              *string `xml:"coreNetworkArn"`
+	OdbNetworkArn               *string `xml:"odbNetworkArn"`
+	IpAddress                   *string `xml:"ipAddress"`
 }
 
 // RouteTable is the structure of that name in the model.
@@ -6434,6 +6857,7 @@ type RouteTableAssociation struct {
 	RouteTableId            *string                     `xml:"routeTableId"`
 	SubnetId                *string                     `xml:"subnetId"`
 	GatewayId               *string                     `xml:"gatewayId"`
+	PublicIpv4Pool          *string                     `xml:"publicIpv4Pool"`
 	AssociationState        *RouteTableAssociationState `xml:"associationState"`
 }
 
@@ -6484,15 +6908,6 @@ type RunInstancesRequest struct {
 	SecurityGroups                    []string
 	SubnetId                          *string
 	UserData                          *string
-	AdditionalInfo                    *string
-	ClientToken                       *string
-	DisableApiTermination             *bool
-	DryRun                            *bool
-	EbsOptimized                      *bool
-	IamInstanceProfile                *IamInstanceProfileSpecification
-	InstanceInitiatedShutdownBehavior *string
-	NetworkInterfaces                 []*InstanceNetworkInterfaceSpecification
-	PrivateIpAddress                  *string
 	ElasticGpuSpecification           []*ElasticGpuSpecification
 	ElasticInferenceAccelerators      []*ElasticInferenceAccelerator
 	TagSpecifications                 []*TagSpecification
@@ -6509,19 +6924,38 @@ type RunInstancesRequest struct {
 	MaintenanceOptions                *InstanceMaintenanceOptionsRequest
 	DisableApiStop                    *bool
 	EnablePrimaryIpv6                 *bool
+	DryRun                            *bool
+	DisableApiTermination             *bool
+	InstanceInitiatedShutdownBehavior *string
+	PrivateIpAddress                  *string
+	ClientToken                       *string
+	AdditionalInfo                    *string
+	NetworkInterfaces                 []*InstanceNetworkInterfaceSpecification
+	IamInstanceProfile                *IamInstanceProfileSpecification
+	EbsOptimized                      *bool
+}
+
+// SecondaryInterfacePrivateIpAddressSpecification is the structure of that name in the model.
+type SecondaryInterfacePrivateIpAddressSpecification struct {
+	PrivateIpAddress *string `xml:"privateIpAddress"`
+}
+
+// SecureBlobAttributeValue is the structure of that name in the model.
+type SecureBlobAttributeValue struct {
+	Value []byte
 }
 
 // SecurityGroup is the structure of that name in the model.
 type SecurityGroup struct {
-	Description         *string         `xml:"groupDescription"`
-	GroupName           *string         `xml:"groupName"`
-	IpPermissions       []*IpPermission `xml:"ipPermissions>item"`
-	OwnerId             *string         `xml:"ownerId"`
 	GroupId             *string         `xml:"groupId"`
 	IpPermissionsEgress []*IpPermission `xml:"ipPermissionsEgress>item"`
 	Tags                []*Tag          `xml:"tagSet>item"`
 	VpcId               *string         `xml:"vpcId"`
 	SecurityGroupArn    *string         `xml:"securityGroupArn"`
+	OwnerId             *string         `xml:"ownerId"`
+	GroupName           *string         `xml:"groupName"`
+	Description         *string         `xml:"groupDescription"`
+	IpPermissions       []*IpPermission `xml:"ipPermissions>item"`
 }
 
 // SecurityGroupForVpc is the structure of that name in the model.
@@ -6586,24 +7020,29 @@ type SecurityGroupRuleUpdate struct {
 
 // Snapshot is the structure of that name in the model.
 type Snapshot struct {
-	DataEncryptionKeyId *string    `xml:"dataEncryptionKeyId"`
-	Description         *string    `xml:"description"`
-	Encrypted           *bool      `xml:"encrypted"`
-	KmsKeyId            *string    `xml:"kmsKeyId"`
-	OwnerId             *string    `xml:"ownerId"`
-	Progress            *string    `xml:"progress"`
-	SnapshotId          *string    `xml:"snapshotId"`
-	StartTime           *time.Time `xml:"startTime"`
-	State               *string    `xml:"status"`
-	StateMessage        *string    `xml:"statusMessage"`
-	VolumeId            *string    `xml:"volumeId"`
-	VolumeSize          *int64     `xml:"volumeSize"`
-	OwnerAlias          *string    `xml:"ownerAlias"`
-	OutpostArn          *string    `xml:"outpostArn"`
-	Tags                []*Tag     `xml:"tagSet>item"`
-	StorageTier         *string    `xml:"storageTier"`
-	RestoreExpiryTime   *time.Time `xml:"restoreExpiryTime"`
-	SseType             *string    `xml:"sseType"`
+	OwnerAlias                *string    `xml:"ownerAlias"`
+	OutpostArn                *string    `xml:"outpostArn"`
+	Tags                      []*Tag     `xml:"tagSet>item"`
+	StorageTier               *string    `xml:"storageTier"`
+	RestoreExpiryTime         *time.Time `xml:"restoreExpiryTime"`
+	SseType                   *string    `xml:"sseType"`
+	AvailabilityZone          *string    `xml:"availabilityZone"`
+	TransferType              *string    `xml:"transferType"`
+	CompletionDurationMinutes *int64     `xml:"completionDurationMinutes"`
+	CompletionTime            *time.Time `xml:"completionTime"`
+	FullSnapshotSizeInBytes   *int64     `xml:"fullSnapshotSizeInBytes"`
+	SnapshotId                *string    `xml:"snapshotId"`
+	VolumeId                  *string    `xml:"volumeId"`
+	State                     *string    `xml:"status"`
+	StateMessage              *string    `xml:"statusMessage"`
+	StartTime                 *time.Time `xml:"startTime"`
+	Progress                  *string    `xml:"progress"`
+	OwnerId                   *string    `xml:"ownerId"`
+	Description               *string    `xml:"description"`
+	VolumeSize                *int64     `xml:"volumeSize"`
+	Encrypted                 *bool      `xml:"encrypted"`
+	KmsKeyId                  *string    `xml:"kmsKeyId"`
+	DataEncryptionKeyId       *string    `xml:"dataEncryptionKeyId"`
 }
 
 // SnapshotDetail is the structure of that name in the model.
@@ -6630,18 +7069,19 @@ type SnapshotDiskContainer struct {
 
 // SnapshotInfo is the structure of that name in the model.
 type SnapshotInfo struct {
-	Description *string    `xml:"description"`
-	Tags        []*Tag     `xml:"tagSet>item"`
-	Encrypted   *bool      `xml:"encrypted"`
-	VolumeId    *string    `xml:"volumeId"`
-	State       *string    `xml:"state"`
-	VolumeSize  *int64     `xml:"volumeSize"`
-	StartTime   *time.Time `xml:"startTime"`
-	Progress    *string    `xml:"progress"`
-	OwnerId     *string    `xml:"ownerId"`
-	SnapshotId  *string    `xml:"snapshotId"`
-	OutpostArn  *string    `xml:"outpostArn"`
-	SseType     *string    `xml:"sseType"`
+	Description      *string    `xml:"description"`
+	Tags             []*Tag     `xml:"tagSet>item"`
+	Encrypted        *bool      `xml:"encrypted"`
+	VolumeId         *string    `xml:"volumeId"`
+	State            *string    `xml:"state"`
+	VolumeSize       *int64     `xml:"volumeSize"`
+	StartTime        *time.Time `xml:"startTime"`
+	Progress         *string    `xml:"progress"`
+	OwnerId          *string    `xml:"ownerId"`
+	SnapshotId       *string    `xml:"snapshotId"`
+	OutpostArn       *string    `xml:"outpostArn"`
+	SseType          *string    `xml:"sseType"`
+	AvailabilityZone *string    `xml:"availabilityZone"`
 }
 
 // SnapshotRecycleBinInfo is the structure of that name in the model.
@@ -6692,7 +7132,6 @@ type SpotCapacityRebalance struct {
 
 // SpotFleetLaunchSpecification is the structure of that name in the model.
 type SpotFleetLaunchSpecification struct {
-	SecurityGroups       []*GroupIdentifier                       `xml:"groupSet>item"`
 	AddressingType       *string                                  `xml:"addressingType"`
 	BlockDeviceMappings  []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item"`
 	EbsOptimized         *bool                                    `xml:"ebsOptimized"`
@@ -6711,6 +7150,7 @@ type SpotFleetLaunchSpecification struct {
 	WeightedCapacity     *float64                                 `xml:"weightedCapacity"`
 	TagSpecifications    []*SpotFleetTagSpecification             `xml:"tagSpecificationSet>item"`
 	InstanceRequirements *InstanceRequirements                    `xml:"instanceRequirements"`
+	SecurityGroups       []*GroupIdentifier                       `xml:"groupSet>item"`
 }
 
 // SpotFleetMonitoring is the structure of that name in the model.
@@ -6775,6 +7215,7 @@ type SpotInstanceRequest struct {
 	LaunchGroup                  *string                 `xml:"launchGroup"`
 	LaunchSpecification          *LaunchSpecification    `xml:"launchSpecification"`
 	LaunchedAvailabilityZone     *string                 `xml:"launchedAvailabilityZone"`
+	LaunchedAvailabilityZoneId   *string                 `xml:"launchedAvailabilityZoneId"`
 	ProductDescription           *string                 `xml:"productDescription"`
 	SpotInstanceRequestId        *string                 `xml:"spotInstanceRequestId"`
 	SpotPrice                    *string                 `xml:"spotPrice"`
@@ -6840,14 +7281,16 @@ type SpotOptionsRequest struct {
 
 // SpotPlacement is the structure of that name in the model.
 type SpotPlacement struct {
-	AvailabilityZone *string `xml:"availabilityZone"`
-	GroupName        *string `xml:"groupName"`
-	Tenancy          *string `xml:"tenancy"`
+	AvailabilityZone   *string `xml:"availabilityZone"`
+	GroupName          *string `xml:"groupName"`
+	Tenancy            *string `xml:"tenancy"`
+	AvailabilityZoneId *string `xml:"availabilityZoneId"`
 }
 
 // SpotPrice is the structure of that name in the model.
 type SpotPrice struct {
 	AvailabilityZone   *string    `xml:"availabilityZone"`
+	AvailabilityZoneId *string    `xml:"availabilityZoneId"`
 	InstanceType       *string    `xml:"instanceType"`
 	ProductDescription *string    `xml:"productDescription"`
 	SpotPrice          *string    `xml:"spotPrice"`
@@ -6922,18 +7365,10 @@ type StopInstancesResult struct {
 
 // Subnet is the structure of that name in the model.
 type Subnet struct {
-	AvailabilityZone              *string                           `xml:"availabilityZone"`
 	AvailabilityZoneId            *string                           `xml:"availabilityZoneId"`
-	AvailableIpAddressCount       *int64                            `xml:"availableIpAddressCount"`
-	CidrBlock                     *string                           `xml:"cidrBlock"`
-	DefaultForAz                  *bool                             `xml:"defaultForAz"`
 	EnableLniAtDeviceIndex        *int64                            `xml:"enableLniAtDeviceIndex"`
-	MapPublicIpOnLaunch           *bool                             `xml:"mapPublicIpOnLaunch"`
 	MapCustomerOwnedIpOnLaunch    *bool                             `xml:"mapCustomerOwnedIpOnLaunch"`
 	CustomerOwnedIpv4Pool         *string                           `xml:"customerOwnedIpv4Pool"`
-	State                         *string                           `xml:"state"`
-	SubnetId                      *string                           `xml:"subnetId"`
-	VpcId                         *string                           `xml:"vpcId"`
 	OwnerId                       *string                           `xml:"ownerId"`
 	AssignIpv6AddressOnCreation   *bool                             `xml:"assignIpv6AddressOnCreation"`
 	Ipv6CidrBlockAssociationSet   []*SubnetIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociationSet>item"`
@@ -6943,6 +7378,16 @@ type Subnet struct {
 	EnableDns64                   *bool                             `xml:"enableDns64"`
 	Ipv6Native                    *bool                             `xml:"ipv6Native"`
 	PrivateDnsNameOptionsOnLaunch *PrivateDnsNameOptionsOnLaunch    `xml:"privateDnsNameOptionsOnLaunch"`
+	BlockPublicAccessStates       *BlockPublicAccessStates          `xml:"blockPublicAccessStates"`
+	Type                          *string                           `xml:"type"`
+	SubnetId                      *string                           `xml:"subnetId"`
+	State                         *string                           `xml:"state"`
+	VpcId                         *string                           `xml:"vpcId"`
+	CidrBlock                     *string                           `xml:"cidrBlock"`
+	AvailableIpAddressCount       *int64                            `xml:"availableIpAddressCount"`
+	AvailabilityZone              *string                           `xml:"availabilityZone"`
+	DefaultForAz                  *bool                             `xml:"defaultForAz"`
+	MapPublicIpOnLaunch           *bool                             `xml:"mapPublicIpOnLaunch"`
 }
 
 // SubnetCidrBlockState is the structure of that name in the model.
@@ -6964,9 +7409,11 @@ type SubnetCidrReservation struct {
 
 // SubnetIpv6CidrBlockAssociation is the structure of that name in the model.
 type SubnetIpv6CidrBlockAssociation struct {
-	AssociationId      *string               `xml:"associationId"`
-	Ipv6CidrBlock      *string               `xml:"ipv6CidrBlock"`
-	Ipv6CidrBlockState *SubnetCidrBlockState `xml:"ipv6CidrBlockState"`
+	AssociationId        *string               `xml:"associationId"`
+	Ipv6CidrBlock        *string               `xml:"ipv6CidrBlock"`
+	Ipv6CidrBlockState   *SubnetCidrBlockState `xml:"ipv6CidrBlockState"`
+	Ipv6AddressAttribute *string               `xml:"ipv6AddressAttribute"`
+	IpSource             *string               `xml:"ipSource"`
 }
 
 // SuccessfulInstanceCreditSpecificationItem is the structure of that name in the model.
@@ -6986,6 +7433,12 @@ type TagDescription struct {
 	ResourceId   *string `xml:"resourceId"`
 	ResourceType *string `xml:"resourceType"`
 	Value        *string `xml:"value"`
+}
+
+// TagFieldSpecificationResponse is the structure of that name in the model.
+type TagFieldSpecificationResponse struct {
+	ResourceType *string  `xml:"resourceType"`
+	TagKeys      []string `xml:"tagKeySet>item"`
 }
 
 // TagSpecification is the structure of that name in the model.
@@ -7058,9 +7511,9 @@ type TransitGatewayRouteTableRoute struct {
 
 // UnassignPrivateIpAddressesRequest is the structure of that name in the model.
 type UnassignPrivateIpAddressesRequest struct {
+	Ipv4Prefixes       []string
 	NetworkInterfaceId *string
 	PrivateIpAddresses []string
-	Ipv4Prefixes       []string
 }
 
 // UnlockSnapshotRequest is the structure of that name in the model.
@@ -7152,12 +7605,12 @@ type UserBucketDetails struct {
 // UserIdGroupPair is the structure of that name in the model.
 type UserIdGroupPair struct {
 	Description            *string `xml:"description"`
-	GroupId                *string `xml:"groupId"`
-	GroupName              *string `xml:"groupName"`
-	PeeringStatus          *string `xml:"peeringStatus"`
 	UserId                 *string `xml:"userId"`
+	GroupName              *string `xml:"groupName"`
+	GroupId                *string `xml:"groupId"`
 	VpcId                  *string `xml:"vpcId"`
 	VpcPeeringConnectionId *string `xml:"vpcPeeringConnectionId"`
+	PeeringStatus          *string `xml:"peeringStatus"`
 }
 
 // VCpuCountRange is the structure of that name in the model.
@@ -7194,70 +7647,82 @@ type ValidationWarning struct {
 
 // Volume is the structure of that name in the model.
 type Volume struct {
-	Attachments        []*VolumeAttachment `xml:"attachmentSet>item"`
-	AvailabilityZone   *string             `xml:"availabilityZone"`
-	CreateTime         *time.Time          `xml:"createTime"`
-	Encrypted          *bool               `xml:"encrypted"`
-	KmsKeyId           *string             `xml:"kmsKeyId"`
-	OutpostArn         *string             `xml:"outpostArn"`
-	Size               *int64              `xml:"size"`
-	SnapshotId         *string             `xml:"snapshotId"`
-	State              *string             `xml:"status"`
-	VolumeId           *string             `xml:"volumeId"`
-	Iops               *int64              `xml:"iops"`
-	Tags               []*Tag              `xml:"tagSet>item"`
-	VolumeType         *string             `xml:"volumeType"`
-	FastRestored       *bool               `xml:"fastRestored"`
-	MultiAttachEnabled *bool               `xml:"multiAttachEnabled"`
-	Throughput         *int64              `xml:"throughput"`
-	SseType            *string             `xml:"sseType"`
+	AvailabilityZoneId       *string             `xml:"availabilityZoneId"`
+	OutpostArn               *string             `xml:"outpostArn"`
+	SourceVolumeId           *string             `xml:"sourceVolumeId"`
+	Iops                     *int64              `xml:"iops"`
+	Tags                     []*Tag              `xml:"tagSet>item"`
+	VolumeType               *string             `xml:"volumeType"`
+	FastRestored             *bool               `xml:"fastRestored"`
+	MultiAttachEnabled       *bool               `xml:"multiAttachEnabled"`
+	Throughput               *int64              `xml:"throughput"`
+	SseType                  *string             `xml:"sseType"`
+	Operator                 *OperatorResponse   `xml:"operator"`
+	VolumeInitializationRate *int64              `xml:"volumeInitializationRate"`
+	VolumeArn                *string             `xml:"volumeArn"`
+	OwnerId                  *string             `xml:"ownerId"`
+	VolumeId                 *string             `xml:"volumeId"`
+	Size                     *int64              `xml:"size"`
+	SnapshotId               *string             `xml:"snapshotId"`
+	AvailabilityZone         *string             `xml:"availabilityZone"`
+	State                    *string             `xml:"status"`
+	CreateTime               *time.Time          `xml:"createTime"`
+	Attachments              []*VolumeAttachment `xml:"attachmentSet>item"`
+	Encrypted                *bool               `xml:"encrypted"`
+	KmsKeyId                 *string             `xml:"kmsKeyId"`
 }
 
 // VolumeAttachment is the structure of that name in the model.
 type VolumeAttachment struct {
-	AttachTime            *time.Time `xml:"attachTime"`
-	Device                *string    `xml:"device"`
-	InstanceId            *string    `xml:"instanceId"`
-	State                 *string    `xml:"status"`
-	VolumeId              *string    `xml:"volumeId"`
 	DeleteOnTermination   *bool      `xml:"deleteOnTermination"`
 	AssociatedResource    *string    `xml:"associatedResource"`
 	InstanceOwningService *string    `xml:"instanceOwningService"`
+	EbsCardIndex          *int64     `xml:"ebsCardIndex"`
+	VolumeId              *string    `xml:"volumeId"`
+	InstanceId            *string    `xml:"instanceId"`
+	Device                *string    `xml:"device"`
+	State                 *string    `xml:"status"`
+	AttachTime            *time.Time `xml:"attachTime"`
 }
 
 // VolumeModification is the structure of that name in the model.
 type VolumeModification struct {
-	VolumeId                   *string    `xml:"volumeId"`
-	ModificationState          *string    `xml:"modificationState"`
-	StatusMessage              *string    `xml:"statusMessage"`
-	TargetSize                 *int64     `xml:"targetSize"`
-	TargetIops                 *int64     `xml:"targetIops"`
-	TargetVolumeType           *string    `xml:"targetVolumeType"`
-	TargetThroughput           *int64     `xml:"targetThroughput"`
-	TargetMultiAttachEnabled   *bool      `xml:"targetMultiAttachEnabled"`
-	OriginalSize               *int64     `xml:"originalSize"`
-	OriginalIops               *int64     `xml:"originalIops"`
-	OriginalVolumeType         *string    `xml:"originalVolumeType"`
-	OriginalThroughput         *int64     `xml:"originalThroughput"`
-	OriginalMultiAttachEnabled *bool      `xml:"originalMultiAttachEnabled"`
-	Progress                   *int64     `xml:"progress"`
-	StartTime                  *time.Time `xml:"startTime"`
-	EndTime                    *time.Time `xml:"endTime"`
+	VolumeId                   *string           `xml:"volumeId"`
+	ModificationState          *string           `xml:"modificationState"`
+	StatusMessage              *string           `xml:"statusMessage"`
+	TargetSize                 *int64            `xml:"targetSize"`
+	TargetIops                 *int64            `xml:"targetIops"`
+	TargetVolumeType           *string           `xml:"targetVolumeType"`
+	TargetThroughput           *int64            `xml:"targetThroughput"`
+	TargetMultiAttachEnabled   *bool             `xml:"targetMultiAttachEnabled"`
+	OriginalSize               *int64            `xml:"originalSize"`
+	OriginalIops               *int64            `xml:"originalIops"`
+	OriginalVolumeType         *string           `xml:"originalVolumeType"`
+	OriginalThroughput         *int64            `xml:"originalThroughput"`
+	OriginalMultiAttachEnabled *bool             `xml:"originalMultiAttachEnabled"`
+	Progress                   *int64            `xml:"progress"`
+	StartTime                  *time.Time        `xml:"startTime"`
+	EndTime                    *time.Time        `xml:"endTime"`
+	Operator                   *OperatorResponse `xml:"operator"`
 }
 
 // VolumeRecycleBinInfo is the structure of that name in the model.
 type VolumeRecycleBinInfo struct {
-	VolumeId            *string    `xml:"volumeId"`
-	VolumeType          *string    `xml:"volumeType"`
-	State               *string    `xml:"state"`
-	Size                *int64     `xml:"size"`
-	Iops                *int64     `xml:"iops"`
-	Throughput          *int64     `xml:"throughput"`
-	AvailabilityZone    *string    `xml:"availabilityZone"`
-	SnapshotId          *string    `xml:"snapshotId"`
-	CreateTime          *time.Time `xml:"createTime"`
-	RecycleBinEnterTime *time.Time `xml:"recycleBinEnterTime"`
-	RecycleBinExitTime  *time.Time `xml:"recycleBinExitTime"`
+	VolumeId            *string           `xml:"volumeId"`
+	VolumeType          *string           `xml:"volumeType"`
+	State               *string           `xml:"state"`
+	Size                *int64            `xml:"size"`
+	Iops                *int64            `xml:"iops"`
+	Throughput          *int64            `xml:"throughput"`
+	OutpostArn          *string           `xml:"outpostArn"`
+	AvailabilityZone    *string           `xml:"availabilityZone"`
+	AvailabilityZoneId  *string           `xml:"availabilityZoneId"`
+	SourceVolumeId      *string           `xml:"sourceVolumeId"`
+	SnapshotId          *string           `xml:"snapshotId"`
+	Operator            *OperatorResponse `xml:"operator"`
+	CreateTime          *time.Time        `xml:"createTime"`
+	RecycleBinEnterTime *time.Time        `xml:"recycleBinEnterTime"`
+	RecycleBinExitTime  *time.Time        `xml:"recycleBinExitTime"`
 }
 
 // VolumeStatusAction is the structure of that name in the model.
@@ -7306,20 +7771,24 @@ type VolumeStatusItem struct {
 	VolumeStatus                *VolumeStatusInfo               `xml:"volumeStatus"`
 	AttachmentStatuses          []*VolumeStatusAttachmentStatus `xml:"attachmentStatuses>item"`
 	InitializationStatusDetails *InitializationStatusDetails    `xml:"initializationStatusDetails"`
+	AvailabilityZoneId          *string                         `xml:"availabilityZoneId"`
+	Operator                    *OperatorResponse               `xml:"operator"`
 }
 
 // Vpc is the structure of that name in the model.
 type Vpc struct {
-	CidrBlock                   *string                        `xml:"cidrBlock"`
-	DhcpOptionsId               *string                        `xml:"dhcpOptionsId"`
-	State                       *string                        `xml:"state"`
-	VpcId                       *string                        `xml:"vpcId"`
 	OwnerId                     *string                        `xml:"ownerId"`
 	InstanceTenancy             *string                        `xml:"instanceTenancy"`
 	Ipv6CidrBlockAssociationSet []*VpcIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociationSet>item"`
 	CidrBlockAssociationSet     []*VpcCidrBlockAssociation     `xml:"cidrBlockAssociationSet>item"`
 	IsDefault                   *bool                          `xml:"isDefault"`
+	EncryptionControl           *VpcEncryptionControl          `xml:"encryptionControl"`
 	Tags                        []*Tag                         `xml:"tagSet>item"`
+	BlockPublicAccessStates     *BlockPublicAccessStates       `xml:"blockPublicAccessStates"`
+	VpcId                       *string                        `xml:"vpcId"`
+	State                       *string                        `xml:"state"`
+	CidrBlock                   *string                        `xml:"cidrBlock"`
+	DhcpOptionsId               *string                        `xml:"dhcpOptionsId"`
 }
 
 // VpcCidrBlockAssociation is the structure of that name in the model.
@@ -7335,13 +7804,44 @@ type VpcCidrBlockState struct {
 	StatusMessage *string `xml:"statusMessage"`
 }
 
+// VpcEncryptionControl is the structure of that name in the model.
+type VpcEncryptionControl struct {
+	VpcId                  *string                         `xml:"vpcId"`
+	VpcEncryptionControlId *string                         `xml:"vpcEncryptionControlId"`
+	Mode                   *string                         `xml:"mode"`
+	State                  *string                         `xml:"state"`
+	StateMessage           *string                         `xml:"stateMessage"`
+	ResourceExclusions     *VpcEncryptionControlExclusions `xml:"resourceExclusions"`
+	Tags                   []*Tag                          `xml:"tagSet>item"`
+}
+
+// VpcEncryptionControlExclusion is the structure of that name in the model.
+type VpcEncryptionControlExclusion struct {
+	State        *string `xml:"state"`
+	StateMessage *string `xml:"stateMessage"`
+}
+
+// VpcEncryptionControlExclusions is the structure of that name in the model.
+type VpcEncryptionControlExclusions struct {
+	InternetGateway           *VpcEncryptionControlExclusion `xml:"internetGateway"`
+	EgressOnlyInternetGateway *VpcEncryptionControlExclusion `xml:"egressOnlyInternetGateway"`
+	NatGateway                *VpcEncryptionControlExclusion `xml:"natGateway"`
+	VirtualPrivateGateway     *VpcEncryptionControlExclusion `xml:"virtualPrivateGateway"`
+	VpcPeering                *VpcEncryptionControlExclusion `xml:"vpcPeering"`
+	Lambda                    *VpcEncryptionControlExclusion `xml:"lambda"`
+	VpcLattice                *VpcEncryptionControlExclusion `xml:"vpcLattice"`
+	ElasticFileSystem         *VpcEncryptionControlExclusion `xml:"elasticFileSystem"`
+}
+
 // VpcIpv6CidrBlockAssociation is the structure of that name in the model.
 type VpcIpv6CidrBlockAssociation struct {
-	AssociationId      *string            `xml:"associationId"`
-	Ipv6CidrBlock      *string            `xml:"ipv6CidrBlock"`
-	Ipv6CidrBlockState *VpcCidrBlockState `xml:"ipv6CidrBlockState"`
-	NetworkBorderGroup *string            `xml:"networkBorderGroup"`
-	Ipv6Pool           *string            `xml:"ipv6Pool"`
+	AssociationId        *string            `xml:"associationId"`
+	Ipv6CidrBlock        *string            `xml:"ipv6CidrBlock"`
+	Ipv6CidrBlockState   *VpcCidrBlockState `xml:"ipv6CidrBlockState"`
+	NetworkBorderGroup   *string            `xml:"networkBorderGroup"`
+	Ipv6Pool             *string            `xml:"ipv6Pool"`
+	Ipv6AddressAttribute *string            `xml:"ipv6AddressAttribute"`
+	IpSource             *string            `xml:"ipSource"`
 }
 
 // VpcPeeringConnection is the structure of that name in the model.
@@ -7416,9 +7916,6 @@ type DeleteRouteResult struct{}
 
 // DeleteRouteTableResult is the answer to DeleteRouteTable, which says no more than that it succeeded.
 type DeleteRouteTableResult struct{}
-
-// DeleteSecurityGroupResult is the answer to DeleteSecurityGroup, which says no more than that it succeeded.
-type DeleteSecurityGroupResult struct{}
 
 // DeleteSnapshotResult is the answer to DeleteSnapshot, which says no more than that it succeeded.
 type DeleteSnapshotResult struct{}

@@ -91,6 +91,13 @@ func (s *Service) AppendError(b []byte, p Protocol, e *apierr.Error, requestID s
 		b = xmlenc.Text(b, "<RequestID>", requestID)
 		return append(b, "</Response>"...)
 	}
+	if p == RESTXML && s.Signs == "s3" { // only S3 has no element around the error
+		b = append(b, "<Error>"...)
+		b = xmlenc.Text(b, "<Code>", e.Code)
+		b = xmlenc.Text(b, "<Message>", e.Message)
+		b = xmlenc.Text(b, "<RequestId>", requestID)
+		return append(b, "</Error>"...)
+	}
 	fault := "Sender"
 	if e.Status >= 500 {
 		fault = "Receiver"

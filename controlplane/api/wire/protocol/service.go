@@ -21,15 +21,16 @@ const (
 	JSON11
 	CBOR // Smithy's RPC v2
 	RESTJSON
+	RESTXML // only for refusals: no service here speaks it
 )
 
 // String is the protocol's name.
 func (p Protocol) String() string {
-	return [...]string{"EC2 Query", "AWS Query", "JSON 1.0", "JSON 1.1", "RPC v2 CBOR", "REST-JSON"}[p]
+	return [...]string{"EC2 Query", "AWS Query", "JSON 1.0", "JSON 1.1", "RPC v2 CBOR", "REST-JSON", "REST-XML"}[p]
 }
 
 // inXML reports whether answers are XML; otherwise they are documents.
-func (p Protocol) inXML() bool { return p <= AWSQuery }
+func (p Protocol) inXML() bool { return p <= AWSQuery || p == RESTXML }
 
 // Service describes an AWS service. The generator writes one from each published model.
 type Service struct {
@@ -41,11 +42,12 @@ type Service struct {
 	Namespace string     // of answers in XML
 	Target    string     // before the action's name, in the protocols that have no form
 	Global    bool       // one for all regions: clients may sign for AWS's home region
-	Model     string     // the published model's path below its module
 
 	Classes map[string]string // what documents call errors that have another code in the first protocol
 
-	Invalid string // the code for what a request says wrongly, if it is another than its protocol's
+	Invalid string // the code for a request that violates the model; empty means EC2's codes
+
+	StoresOnly map[string]string // the actions that only store a value, each with an explanation
 
 	Routes []Route // with REST, how each action is called
 

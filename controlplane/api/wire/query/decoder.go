@@ -48,6 +48,20 @@ func (d *Decoder) Unknown(n *Node) {
 	d.fail(unknown(n.Path))
 }
 
+// Refuse reports a member that Mica does not implement, unless all of its values are empty or among zeros.
+func (d *Decoder) Refuse(n *Node, zeros ...string) {
+	if !n.hasOnly(zeros) {
+		d.fail(apierr.New("Unsupported", "The parameter %s is not supported. Leave it out.", n.Path))
+	}
+}
+
+// Default reports a member that Mica does not implement, unless all of its values are empty or among defaults.
+func (d *Decoder) Default(n *Node, defaults ...string) {
+	if !n.hasOnly(defaults) {
+		d.fail(apierr.New("Unsupported", "The parameter %s is supported only with the value %s.", n.Path, strings.Join(defaults, " or ")))
+	}
+}
+
 // Struct checks that n can be a structure: it has parts and no value of its own.
 func (d *Decoder) Struct(n *Node) {
 	if n.Kind != Form {
@@ -154,8 +168,8 @@ func (d *Decoder) checked(n *Node, s string) *string {
 	return &s
 }
 
-// Enum reads a string that must be one of allowed.
-func (d *Decoder) Enum(n *Node, allowed []string) *string {
+// Enum reads a string that must be one of allowed. The refused values are those that AWS has and Mica does not.
+func (d *Decoder) Enum(n *Node, allowed []string, refused ...string) *string {
 	s := d.String(n)
 	if s == nil {
 		return nil
@@ -165,6 +179,10 @@ func (d *Decoder) Enum(n *Node, allowed []string) *string {
 			return s
 		}
 	}
+	if slices.Contains(refused, *s) {
+		d.fail(apierr.New("Unsupported", "The value %s of parameter %s is not supported.", *s, n.Path))
+		return nil
+	}
 	if n.Name == "Attribute" {
 		d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter attribute is invalid. Unknown attribute.", apierr.Clip(*s)))
 		return nil
@@ -173,7 +191,7 @@ func (d *Decoder) Enum(n *Node, allowed []string) *string {
 		d.invalid(n, "Expecting one of "+strings.Join(allowed, ", ")+".")
 		return nil
 	}
-	d.invalid(n, "It is not one of the values that EC2 has for it.")
+	d.invalid(n, "It is not one of the values that AWS has for it.")
 	return nil
 }
 

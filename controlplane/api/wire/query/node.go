@@ -105,6 +105,14 @@ func (n *Node) blank() bool {
 	return n.Kind == Form && n.Value == "" && !slices.ContainsFunc(n.kids, func(k *Node) bool { return !k.blank() })
 }
 
+// hasOnly reports whether each value at or below n is empty or one of values, in any case.
+func (n *Node) hasOnly(values []string) bool {
+	if n.Value != "" && !slices.ContainsFunc(values, func(v string) bool { return strings.EqualFold(v, n.Value) }) {
+		return false
+	}
+	return !slices.ContainsFunc(n.kids, func(k *Node) bool { return !k.hasOnly(values) })
+}
+
 func unknown(name string) error {
 	return apierr.New("UnknownParameter", "The parameter %s is not recognized.", apierr.Clip(name))
 }

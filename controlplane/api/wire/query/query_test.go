@@ -151,7 +151,7 @@ func TestDecodeEmpty(t *testing.T) {
 		},
 		"ResourceId.1=i-1&Tag.1.Key=a&Tag.1.Value=":           &gen.CreateTagsRequest{Resources: []string{"i-1"}, Tags: []*gen.Tag{{Key: new("a"), Value: new("")}}},
 		"MaxResults=&Filter.1.Name=tag%3Aa&Filter.1.Value.1=": &gen.DescribeInstancesRequest{Filters: []*gen.Filter{{Name: new("tag:a"), Values: []string{""}}}},
-		"InstanceId=i-1&UserData.Value=":                      &gen.ModifyInstanceAttributeRequest{InstanceId: new("i-1"), UserData: &gen.BlobAttributeValue{Value: []byte{}}},
+		"InstanceId=i-1&UserData.Value=":                      &gen.ModifyInstanceAttributeRequest{InstanceId: new("i-1"), UserData: &gen.SecureBlobAttributeValue{Value: []byte{}}},
 		"NetworkInterfaceId=eni-1&Description.Value=":         &gen.ModifyNetworkInterfaceAttributeRequest{NetworkInterfaceId: new("eni-1"), Description: &gen.AttributeValue{Value: new("")}},
 		"InstanceId=i-1&GroupName=&HostId=":                   &gen.ModifyInstancePlacementRequest{InstanceId: new("i-1"), GroupName: new("")},
 	} {

@@ -11,20 +11,18 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/members"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
 //go:embed botocore.py
 var script string
-
-// later has members that EC2 got after its published model; the generator reads it too.
-//
-//go:embed later.json
-var later string
 
 // Botocore is a running interpreter for one service.
 type Botocore struct {
@@ -46,15 +44,30 @@ type Sample struct {
 	ID      string            `json:"id"`
 }
 
-// metadata is what botocore must know of a protocol that is not the published model's own.
-func metadata(s *wire.Service, p protocol.Protocol) map[string]string {
-	if p == protocol.CBOR {
-		return map[string]string{"protocol": "smithy-rpc-v2-cbor", "targetPrefix": s.Target}
+// botocoreNames are botocore's names of the protocols.
+var botocoreNames = map[protocol.Protocol]string{
+	protocol.EC2Query: "ec2", protocol.AWSQuery: "query", protocol.JSON10: "json", protocol.JSON11: "json",
+	protocol.CBOR: "smithy-rpc-v2-cbor", protocol.RESTJSON: "rest-json",
+}
+
+// writeInputs writes the script, a service's model and its list of members to a new folder.
+func writeInputs(t testing.TB, service string) (dir string) {
+	t.Helper()
+	model, err := models.Read(service)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if p == protocol.JSON10 {
-		return map[string]string{"protocol": "json", "jsonVersion": "1.0", "targetPrefix": s.Target}
+	list, err := members.Read(service)
+	if err != nil {
+		t.Fatal(err)
 	}
-	return nil
+	dir = t.TempDir()
+	for name, text := range map[string][]byte{"sample.py": []byte(script), "model.json": model, "rules.json": mustJSON(t, list)} {
+		if err := os.WriteFile(filepath.Join(dir, name), text, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
 }
 
 // Start runs botocore with a service's model, in the first of its protocols.
@@ -67,18 +80,7 @@ func Start(t testing.TB, service *wire.Service, seed string) *Botocore {
 // where there is no Python with botocore, or an older one that lacks the protocol.
 func Speaking(t testing.TB, service *wire.Service, p protocol.Protocol, seed string) *Botocore {
 	t.Helper()
-	more, err := json.Marshal(metadata(service, p))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if string(more) == "null" {
-		more = []byte("{}")
-	}
-	file := filepath.Join(t.TempDir(), "sample.py")
-	if err := os.WriteFile(file, []byte(script), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.Command(python(t), file, filepath.Join(moduleDir(t), service.Model), seed, later, string(more))
+	cmd := exec.Command(python(t), filepath.Join(writeInputs(t, service.Name), "sample.py"), seed, botocoreNames[p])
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -137,28 +139,20 @@ func (b *Botocore) ask(question map[string]any) Sample {
 	return s
 }
 
-// python finds an interpreter that has botocore: the one on the PATH, or the system's.
-func python(t testing.TB) string {
-	t.Helper()
+// findPython finds an interpreter that has botocore: the one on the PATH, or the system's.
+var findPython = sync.OnceValue(func() string {
 	for _, name := range []string{"python3", "/usr/bin/python3"} {
 		if exec.Command(name, "-c", "import botocore").Run() == nil {
 			return name
 		}
 	}
-	testkit.Skip(t, "needs Python with botocore (python3-boto3)")
 	return ""
-}
+})
 
-// moduleDir finds the module that the types were generated from.
-func moduleDir(t testing.TB) string {
+func python(t testing.TB) string {
 	t.Helper()
-	text, err := exec.Command("go", "mod", "download", "-json", "github.com/aws/aws-sdk-go@v1.55.8").Output()
-	if err != nil {
-		testkit.Skip(t, "needs the module with the published API models: "+err.Error())
+	if findPython() == "" {
+		testkit.Skip(t, "needs Python with botocore (python3-boto3)")
 	}
-	var answer struct{ Dir string }
-	if err := json.Unmarshal(text, &answer); err != nil {
-		t.Fatal(err)
-	}
-	return answer.Dir
+	return findPython()
 }

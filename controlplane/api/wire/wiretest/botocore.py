@@ -1,6 +1,6 @@
 # Answers, a JSON line each, what Amazon's own client makes of a service's model: the
 # request that it sends for random parameters, and the values that it reads from an answer.
-import base64, json, random, sys, datetime
+import base64, json, os, random, sys, datetime
 from urllib.parse import urlencode
 import botocore.awsrequest, botocore.model, botocore.parsers, botocore.serialize
 
@@ -9,15 +9,18 @@ ALPHABET = "abcXYZ019 -_.:/+=@&<>\"'%\u00e4\u20ac\U0001f600\t\n;#"
 def value(shape, depth=0, outside=False): # outside: of the body, in a path or header
     kind = shape.type_name
     if kind == "structure":
-        chosen = [n for n in shape.members if n in shape.required_members or random.random() < (0.7 if depth < 4 else 0.2)]
+        members = [n for n in shape.members if (shape.name, n) not in REFUSED]
+        chosen = [n for n in members if n in shape.required_members or random.random() < (0.7 if depth < 4 else 0.2)]
         if not chosen and depth > 0:
-            chosen = list(shape.members)[:1]  # an empty structure has no form on the wire
-        return {n: value(shape.members[n], depth + 1, "location" in shape.members[n].serialization) for n in chosen}
+            chosen = members[:1]  # an empty structure has no form on the wire
+        out = {n: value(shape.members[n], depth + 1, "location" in shape.members[n].serialization) for n in chosen}
+        return {n: v for n, v in out.items() if v not in ({}, [])}  # these had only refused members
     if kind == "list":
         least = max(shape.metadata.get("min", 1), 1)
-        return [value(shape.member, depth + 1) for _ in range(random.randint(least, max(least, min(3, shape.metadata.get("max", 3)))))]
+        count = random.randint(least, max(least, min(3, shape.metadata.get("max", 3))))
+        return [v for v in (value(shape.member, depth + 1) for _ in range(count)) if v != {}]
     if kind == "map":
-        return {"key %d" % i: value(shape.value, depth + 1) for i in range(random.randint(1, 3))}
+        return {"key %d" % i: value(shape.value, depth + 1) for i in range(max(random.randint(1, 3), shape.metadata.get("min", 1)))}
     if kind == "string":
         if shape.enum:
             return random.choice(shape.enum)
@@ -50,29 +53,33 @@ def plain(v):
         return text + ((".%06d" % v.microsecond).rstrip("0") if v.microsecond else "") + "Z"
     return v
 
-with open(sys.argv[1]) as f:
-    published = json.load(f)
-if published["metadata"]["protocol"] in ("ec2", "query"):
-    for name, later in json.loads(sys.argv[3]).items():
-        service, _, name = name.rpartition(":")
-        if (service or "ec2") != published["metadata"]["endpointPrefix"]:
-            continue
-        if isinstance(later.get("type"), str):
-            published["shapes"][name] = later
-            continue
-        published["shapes"].setdefault(name, {"type": "structure", "members": {}})["members"].update(later)
-        if name.endswith("Result") and name[:-6] + "Request" in published["shapes"]:
-            published["operations"].setdefault(name[:-6], {"name": name[:-6], "http": {"method": "POST", "requestUri": "/"}, "input": {"shape": name[:-6] + "Request"}})
-        if name.endswith("Result") and name[:-6] in published["operations"]:
-            published["operations"][name[:-6]].setdefault("output", {"shape": name, **({"resultWrapper": name} if service else {})})
-published["metadata"].update(json.loads(sys.argv[4]))
+def beside(name):
+    with open(os.path.join(os.path.dirname(__file__), name)) as f:
+        return json.load(f)
+
+# Requests follow the service's list of members: they have nothing that Mica refuses, and all that it requires.
+published, rules = beside("model.json"), beside("rules.json") or []
+model_name = {r["Args"][0]: r["Subject"] for r in rules if r["Kind"] == "rename"}
+REFUSED = set()
+for rule in rules:
+    name, _, member = rule["Subject"].partition(".")
+    name = model_name.get(name, name)
+    shape = published["shapes"].get(name)
+    member = member and next(m for m in shape["members"] if m[0].upper() + m[1:] == member)
+    if rule["Kind"] in ("refuse", "default"):
+        REFUSED.add((name, member))
+    elif rule["Kind"] == "require":
+        shape.setdefault("required", []).append(member)
+    elif rule["Kind"] == "without":
+        shape["enum"] = [v for v in shape["enum"] if v not in rule["Args"]]
+protocol = sys.argv[2]
+published["metadata"].update(protocol=protocol, protocols=[protocol])
 model = botocore.model.ServiceModel(published)
-protocol = model.metadata["protocol"]
 if protocol not in botocore.serialize.SERIALIZERS:
     sys.exit(3)
 serializer = botocore.serialize.create_serializer(protocol, False)
 parser = botocore.parsers.create_parser(protocol)
-random.seed(int(sys.argv[2]))
+random.seed(int(sys.argv[1]))
 for line in sys.stdin:
     ask = json.loads(line)
     op = model.operation_model(ask["action"])

@@ -112,7 +112,7 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 	}
 }
 
-func mustJSON(t *testing.T, v any) []byte {
+func mustJSON(t testing.TB, v any) []byte {
 	t.Helper()
 	b, err := json.Marshal(v)
 	if err != nil {

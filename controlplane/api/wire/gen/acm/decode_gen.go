@@ -1,4 +1,4 @@
-// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/acm.txt; DO NOT EDIT.
 
 package acm
 
@@ -84,6 +84,10 @@ func (v *Filters) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.KeyTypes = append(v.KeyTypes, *e)
 				}
 			}
+		case "exportOption":
+			d.Refuse(k)
+		case "managedBy":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -147,6 +151,8 @@ func (v *ListCertificatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.CertificateStatuses = append(v.CertificateStatuses, *e)
 				}
 			}
+		case "CertificateKeyPairOrigins":
+			d.Refuse(k)
 		case "Includes":
 			if e := new(Filters); d.Given(e, k) {
 				v.Includes = e

@@ -1,4 +1,4 @@
-// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/acm.txt; DO NOT EDIT.
 
 package acm
 
@@ -23,6 +23,10 @@ func (v *CertificateDetail) AppendDocument(w *document.Writer) {
 				w.String(e)
 			}
 			w.EndList()
+		}
+		if v.ManagedBy != nil {
+			w.Name("ManagedBy")
+			w.String(*v.ManagedBy)
 		}
 		if v.DomainValidationOptions != nil {
 			w.Name("DomainValidationOptions")
@@ -132,6 +136,22 @@ func (v *CertificateDetail) AppendDocument(w *document.Writer) {
 			w.Name("Options")
 			v.Options.AppendDocument(w)
 		}
+		if v.UpdateSummary != nil {
+			w.Name("UpdateSummary")
+			v.UpdateSummary.AppendDocument(w)
+		}
+		if v.CertificateKeyPairOrigin != nil {
+			w.Name("CertificateKeyPairOrigin")
+			w.String(*v.CertificateKeyPairOrigin)
+		}
+		if v.AcmeEndpointArn != nil {
+			w.Name("AcmeEndpointArn")
+			w.String(*v.AcmeEndpointArn)
+		}
+		if v.AcmeAccountId != nil {
+			w.Name("AcmeAccountId")
+			w.String(*v.AcmeAccountId)
+		}
 	}
 	w.EndMap()
 }
@@ -143,6 +163,14 @@ func (v *CertificateOptions) AppendDocument(w *document.Writer) {
 		if v.CertificateTransparencyLoggingPreference != nil {
 			w.Name("CertificateTransparencyLoggingPreference")
 			w.String(*v.CertificateTransparencyLoggingPreference)
+		}
+		if v.Export != nil {
+			w.Name("Export")
+			w.String(*v.Export)
+		}
+		if v.ValidationMethod != nil {
+			w.Name("ValidationMethod")
+			w.String(*v.ValidationMethod)
 		}
 	}
 	w.EndMap()
@@ -200,6 +228,10 @@ func (v *CertificateSummary) AppendDocument(w *document.Writer) {
 			}
 			w.EndList()
 		}
+		if v.ExportOption != nil {
+			w.Name("ExportOption")
+			w.String(*v.ExportOption)
+		}
 		if v.InUse != nil {
 			w.Name("InUse")
 			w.Bool(*v.InUse)
@@ -235,6 +267,14 @@ func (v *CertificateSummary) AppendDocument(w *document.Writer) {
 		if v.RevokedAt != nil {
 			w.Name("RevokedAt")
 			w.Time(*v.RevokedAt)
+		}
+		if v.ManagedBy != nil {
+			w.Name("ManagedBy")
+			w.String(*v.ManagedBy)
+		}
+		if v.CertificateKeyPairOrigin != nil {
+			w.Name("CertificateKeyPairOrigin")
+			w.String(*v.CertificateKeyPairOrigin)
 		}
 	}
 	w.EndMap()
@@ -280,9 +320,29 @@ func (v *DomainValidation) AppendDocument(w *document.Writer) {
 			w.Name("ResourceRecord")
 			v.ResourceRecord.AppendDocument(w)
 		}
+		if v.HttpRedirect != nil {
+			w.Name("HttpRedirect")
+			v.HttpRedirect.AppendDocument(w)
+		}
 		if v.ValidationMethod != nil {
 			w.Name("ValidationMethod")
 			w.String(*v.ValidationMethod)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DomainValidationMethodUpdateSummary) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.From != nil {
+			w.Name("From")
+			w.String(*v.From)
+		}
+		if v.To != nil {
+			w.Name("To")
+			w.String(*v.To)
 		}
 	}
 	w.EndMap()
@@ -315,6 +375,22 @@ func (v *GetCertificateResponse) AppendDocument(w *document.Writer) {
 		if v.CertificateChain != nil {
 			w.Name("CertificateChain")
 			w.String(*v.CertificateChain)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *HttpRedirect) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.RedirectFrom != nil {
+			w.Name("RedirectFrom")
+			w.String(*v.RedirectFrom)
+		}
+		if v.RedirectTo != nil {
+			w.Name("RedirectTo")
+			w.String(*v.RedirectTo)
 		}
 	}
 	w.EndMap()
@@ -439,6 +515,34 @@ func (v *Tag) AppendDocument(w *document.Writer) {
 		if v.Value != nil {
 			w.Name("Value")
 			w.String(*v.Value)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateSummary) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.Type != nil {
+			w.Name("Type")
+			w.String(*v.Type)
+		}
+		if v.DomainValidationMethodUpdateSummary != nil {
+			w.Name("DomainValidationMethodUpdateSummary")
+			v.DomainValidationMethodUpdateSummary.AppendDocument(w)
+		}
+		if v.RequestedAt != nil {
+			w.Name("RequestedAt")
+			w.Time(*v.RequestedAt)
+		}
+		if v.UpdatedAt != nil {
+			w.Name("UpdatedAt")
+			w.Time(*v.UpdatedAt)
 		}
 	}
 	w.EndMap()

@@ -1,4 +1,4 @@
-// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/acm.txt; DO NOT EDIT.
 
 package acm
 
@@ -7,26 +7,52 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes AWS Certificate Manager.
 var Service = &protocol.Service{
 	Name: "acm", Signs: "acm", Policy: "acm", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2015-12-08", Namespace: "", Target: "CertificateManager", Global: false, Model: "models/apis/acm/2015-12-08/api-2.json",
+	Version: "2015-12-08", Namespace: "", Target: "CertificateManager", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AddTagsToCertificate",
+	"CreateAcmeDomainValidation",
+	"CreateAcmeEndpoint",
+	"CreateAcmeExternalAccountBinding",
+	"DeleteAcmeDomainValidation",
+	"DeleteAcmeEndpoint",
+	"DeleteAcmeExternalAccountBinding",
 	"DeleteCertificate",
+	"DescribeAcmeAccount",
+	"DescribeAcmeDomainValidation",
+	"DescribeAcmeEndpoint",
+	"DescribeAcmeExternalAccountBinding",
 	"DescribeCertificate",
 	"ExportCertificate",
 	"GetAccountConfiguration",
+	"GetAcmeExternalAccountBindingCredentials",
 	"GetCertificate",
 	"ImportCertificate",
+	"ListAcmeAccounts",
+	"ListAcmeDomainValidations",
+	"ListAcmeEndpoints",
+	"ListAcmeExternalAccountBindings",
+	"ListCertificateDomainValidations",
 	"ListCertificates",
 	"ListTagsForCertificate",
+	"ListTagsForResource",
 	"PutAccountConfiguration",
 	"RemoveTagsFromCertificate",
 	"RenewCertificate",
 	"RequestCertificate",
 	"ResendValidationEmail",
+	"RevokeAcmeAccount",
+	"RevokeAcmeExternalAccountBinding",
+	"RevokeCertificate",
+	"SearchCertificates",
+	"TagResource",
+	"UntagResource",
+	"UpdateAcmeDomainValidation",
+	"UpdateAcmeEndpoint",
 	"UpdateCertificateOptions",
 }
 

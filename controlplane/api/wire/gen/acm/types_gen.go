@@ -1,4 +1,4 @@
-// Code generated from models/apis/acm/2015-12-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/acm.txt; DO NOT EDIT.
 
 // Package acm holds the generated types of AWS Certificate Manager; see package gen.
 package acm
@@ -13,37 +13,44 @@ type AddTagsToCertificateRequest struct {
 
 // CertificateDetail is the structure of that name in the model.
 type CertificateDetail struct {
-	CertificateArn          *string
-	DomainName              *string
-	SubjectAlternativeNames []string
-	DomainValidationOptions []*DomainValidation
-	Serial                  *string
-	Subject                 *string
-	Issuer                  *string
-	CreatedAt               *time.Time
-	IssuedAt                *time.Time
-	ImportedAt              *time.Time
-	Status                  *string
-	RevokedAt               *time.Time
-	RevocationReason        *string
-	NotBefore               *time.Time
-	NotAfter                *time.Time
-	KeyAlgorithm            *string
-	SignatureAlgorithm      *string
-	InUseBy                 []string
-	FailureReason           *string
-	Type                    *string
-	RenewalSummary          *RenewalSummary
-	KeyUsages               []*KeyUsage
-	ExtendedKeyUsages       []*ExtendedKeyUsage
-	CertificateAuthorityArn *string
-	RenewalEligibility      *string
-	Options                 *CertificateOptions
+	CertificateArn           *string
+	DomainName               *string
+	SubjectAlternativeNames  []string
+	ManagedBy                *string
+	DomainValidationOptions  []*DomainValidation
+	Serial                   *string
+	Subject                  *string
+	Issuer                   *string
+	CreatedAt                *time.Time
+	IssuedAt                 *time.Time
+	ImportedAt               *time.Time
+	Status                   *string
+	RevokedAt                *time.Time
+	RevocationReason         *string
+	NotBefore                *time.Time
+	NotAfter                 *time.Time
+	KeyAlgorithm             *string
+	SignatureAlgorithm       *string
+	InUseBy                  []string
+	FailureReason            *string
+	Type                     *string
+	RenewalSummary           *RenewalSummary
+	KeyUsages                []*KeyUsage
+	ExtendedKeyUsages        []*ExtendedKeyUsage
+	CertificateAuthorityArn  *string
+	RenewalEligibility       *string
+	Options                  *CertificateOptions
+	UpdateSummary            *UpdateSummary
+	CertificateKeyPairOrigin *string
+	AcmeEndpointArn          *string
+	AcmeAccountId            *string
 }
 
 // CertificateOptions is the structure of that name in the model.
 type CertificateOptions struct {
 	CertificateTransparencyLoggingPreference *string
+	Export                                   *string
+	ValidationMethod                         *string
 }
 
 // CertificateSummary is the structure of that name in the model.
@@ -57,6 +64,7 @@ type CertificateSummary struct {
 	KeyAlgorithm                         *string
 	KeyUsages                            []string
 	ExtendedKeyUsages                    []string
+	ExportOption                         *string
 	InUse                                *bool
 	Exported                             *bool
 	RenewalEligibility                   *string
@@ -66,6 +74,8 @@ type CertificateSummary struct {
 	IssuedAt                             *time.Time
 	ImportedAt                           *time.Time
 	RevokedAt                            *time.Time
+	ManagedBy                            *string
+	CertificateKeyPairOrigin             *string
 }
 
 // DeleteCertificateRequest is the structure of that name in the model.
@@ -90,7 +100,14 @@ type DomainValidation struct {
 	ValidationDomain *string
 	ValidationStatus *string
 	ResourceRecord   *ResourceRecord
+	HttpRedirect     *HttpRedirect
 	ValidationMethod *string
+}
+
+// DomainValidationMethodUpdateSummary is the structure of that name in the model.
+type DomainValidationMethodUpdateSummary struct {
+	From *string
+	To   *string
 }
 
 // ExtendedKeyUsage is the structure of that name in the model.
@@ -115,6 +132,12 @@ type GetCertificateRequest struct {
 type GetCertificateResponse struct {
 	Certificate      *string
 	CertificateChain *string
+}
+
+// HttpRedirect is the structure of that name in the model.
+type HttpRedirect struct {
+	RedirectFrom *string
+	RedirectTo   *string
 }
 
 // ImportCertificateRequest is the structure of that name in the model.
@@ -187,6 +210,15 @@ type ResourceRecord struct {
 type Tag struct {
 	Key   *string
 	Value *string
+}
+
+// UpdateSummary is the structure of that name in the model.
+type UpdateSummary struct {
+	Status                              *string
+	Type                                *string
+	DomainValidationMethodUpdateSummary *DomainValidationMethodUpdateSummary
+	RequestedAt                         *time.Time
+	UpdatedAt                           *time.Time
 }
 
 // AddTagsToCertificateResult is the answer to AddTagsToCertificate, which says no more than that it succeeded.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/autoscaling/2011-01-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/autoscaling.txt; DO NOT EDIT.
 
 package autoscaling
 
@@ -116,6 +116,8 @@ func (v *AttachTrafficSourcesType) DecodeQuery(d *query.Decoder, n *query.Node) 
 				e.DecodeQuery(d, k)
 				v.TrafficSources = append(v.TrafficSources, e)
 			}
+		case "SkipZonalShiftValidation":
+			v.SkipZonalShiftValidation = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -136,6 +138,8 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 					v.AutoScalingGroupNames = append(v.AutoScalingGroupNames, *e)
 				}
 			}
+		case "IncludeInstances":
+			v.IncludeInstances = d.Bool(k)
 		case "NextToken":
 			v.NextToken = d.Text(k)
 		case "MaxRecords":
@@ -159,7 +163,7 @@ func (v *AvailabilityZoneDistribution) DecodeQuery(d *query.Decoder, n *query.No
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "CapacityDistributionStrategy":
-			v.CapacityDistributionStrategy = d.Text(k)
+			v.CapacityDistributionStrategy = d.Enum(k, valuesCapacityDistributionStrategy)
 		default:
 			d.Unknown(k)
 		}
@@ -177,6 +181,21 @@ func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query
 		case "Max":
 			v.Max = d.Int(k, 32)
 			d.InRange(k, v.Max, 0, 9223372036854775807)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *BaselinePerformanceFactorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Cpu":
+			if e := new(CpuPerformanceFactorRequest); d.Given(e, k) {
+				v.Cpu = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -261,6 +280,8 @@ func (v *CancelInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node)
 		case "AutoScalingGroupName":
 			v.AutoScalingGroupName = d.Text(k)
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
+		case "WaitForTransitioningInstances":
+			d.Default(k, "true")
 		default:
 			d.Unknown(k)
 		}
@@ -274,7 +295,9 @@ func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *quer
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "CapacityReservationPreference":
-			v.CapacityReservationPreference = d.Text(k)
+			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference)
+		case "CapacityReservationTarget":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -307,6 +330,24 @@ func (v *CompleteLifecycleActionType) DecodeQuery(d *query.Decoder, n *query.Nod
 	d.Require(v.LifecycleHookName != nil, n, "LifecycleHookName")
 	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
 	d.Require(v.LifecycleActionResult != nil, n, "LifecycleActionResult")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CpuPerformanceFactorRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Reference":
+			v.References = []*PerformanceFactorReferenceRequest{}
+			for _, k := range d.Items(k, "item") {
+				e := new(PerformanceFactorReferenceRequest)
+				e.DecodeQuery(d, k)
+				v.References = append(v.References, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -346,6 +387,8 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
+		case "AvailabilityZoneIds":
+			d.Refuse(k)
 		case "LoadBalancerNames":
 			v.LoadBalancerNames = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -389,6 +432,8 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				e.DecodeQuery(d, k)
 				v.LifecycleHookSpecificationList = append(v.LifecycleHookSpecificationList, e)
 			}
+		case "DeletionProtection":
+			d.Default(k, "none")
 		case "Tags":
 			v.Tags = []*Tag{}
 			for _, k := range d.Items(k, "member") {
@@ -423,10 +468,18 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
 				v.AvailabilityZoneDistribution = e
 			}
+		case "AvailabilityZoneImpairmentPolicy":
+			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
+		case "SkipZonalShiftValidation":
+			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
 			if e := new(CapacityReservationSpecification); d.Given(e, k) {
 				v.CapacityReservationSpecification = e
 			}
+		case "InstanceLifecyclePolicy":
+			d.Default(k, "terminate")
+		case "Operator":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -556,6 +609,9 @@ func (v *CustomizedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.N
 			v.Statistic = d.Enum(k, valuesMetricStatistic)
 		case "Unit":
 			v.Unit = d.Text(k)
+		case "Period":
+			v.Period = d.Int(k, 32)
+			d.InRange(k, v.Period, 1, 9223372036854775807)
 		case "Metrics":
 			v.Metrics = []*TargetTrackingMetricDataQuery{}
 			for _, k := range d.Items(k, "member") {
@@ -563,8 +619,6 @@ func (v *CustomizedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.N
 				e.DecodeQuery(d, k)
 				v.Metrics = append(v.Metrics, e)
 			}
-		case "Period":
-			v.Period = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -938,6 +992,8 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 			v.MaxRecords = d.Int(k, 32)
 		case "NextToken":
 			v.NextToken = d.Text(k)
+		case "Filters":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -1506,6 +1562,10 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 			d.Count(k, len(v.AllowedInstanceTypes), 0, 400)
+		case "BaselinePerformanceFactors":
+			if e := new(BaselinePerformanceFactorsRequest); d.Given(e, k) {
+				v.BaselinePerformanceFactors = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -1545,6 +1605,8 @@ func (v *InstancesDistribution) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "SpotMaxPrice":
 			v.SpotMaxPrice = d.Text(k)
 			d.Length(k, v.SpotMaxPrice, 0, 255)
+		case "DistributionSegments":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -1629,6 +1691,8 @@ func (v *LaunchTemplateOverrides) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(InstanceRequirements); d.Given(e, k) {
 				v.InstanceRequirements = e
 			}
+		case "ImageId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1854,6 +1918,19 @@ func (v *NetworkInterfaceCountRequest) DecodeQuery(d *query.Decoder, n *query.No
 		case "Max":
 			v.Max = d.Int(k, 32)
 			d.InRange(k, v.Max, 0, 9223372036854775807)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PerformanceFactorReferenceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceFamily":
+			v.InstanceFamily = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2293,6 +2370,8 @@ func (v *RefreshPreferences) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "MaxHealthyPercentage":
 			v.MaxHealthyPercentage = d.Int(k, 32)
 			d.InRange(k, v.MaxHealthyPercentage, 100, 200)
+		case "BakeTime":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -2543,6 +2622,8 @@ func (v *TargetTrackingMetricDataQuery) DecodeQuery(d *query.Decoder, n *query.N
 		case "Label":
 			v.Label = d.Text(k)
 			d.Length(k, v.Label, 0, 2047)
+		case "Period":
+			d.Default(k, "60")
 		case "ReturnData":
 			v.ReturnData = d.Bool(k)
 		default:
@@ -2568,6 +2649,7 @@ func (v *TargetTrackingMetricStat) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.Unit = d.Text(k)
 		case "Period":
 			v.Period = d.Int(k, 32)
+			d.InRange(k, v.Period, 1, 9223372036854775807)
 		default:
 			d.Unknown(k)
 		}
@@ -2584,6 +2666,10 @@ func (v *TerminateInstanceInAutoScalingGroupType) DecodeQuery(d *query.Decoder, 
 		case "InstanceId":
 			v.InstanceId = d.Text(k)
 			d.Length(k, v.InstanceId, 1, 19)
+		case "InstanceIds":
+			d.Refuse(k)
+		case "AutoScalingGroupName":
+			d.Refuse(k)
 		case "ShouldDecrementDesiredCapacity":
 			v.ShouldDecrementDesiredCapacity = d.Bool(k)
 		default:
@@ -2661,6 +2747,8 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
+		case "AvailabilityZoneIds":
+			d.Refuse(k)
 		case "HealthCheckType":
 			v.HealthCheckType = d.Text(k)
 			d.Length(k, v.HealthCheckType, 1, 32)
@@ -2668,7 +2756,7 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.HealthCheckGracePeriod = d.Int(k, 32)
 		case "PlacementGroup":
 			v.PlacementGroup = d.Text(k)
-			d.Length(k, v.PlacementGroup, 1, 255)
+			d.Length(k, v.PlacementGroup, 0, 255)
 		case "VPCZoneIdentifier":
 			v.VPCZoneIdentifier = d.Text(k)
 			d.Length(k, v.VPCZoneIdentifier, 1, 5000)
@@ -2703,10 +2791,18 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
 				v.AvailabilityZoneDistribution = e
 			}
+		case "AvailabilityZoneImpairmentPolicy":
+			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
+		case "SkipZonalShiftValidation":
+			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
 			if e := new(CapacityReservationSpecification); d.Given(e, k) {
 				v.CapacityReservationSpecification = e
 			}
+		case "InstanceLifecyclePolicy":
+			d.Default(k, "terminate")
+		case "DeletionProtection":
+			d.Default(k, "none")
 		default:
 			d.Unknown(k)
 		}
@@ -2742,7 +2838,11 @@ var valuesBareMetal = []string{"included", "excluded", "required"}
 
 var valuesBurstablePerformance = []string{"included", "excluded", "required"}
 
-var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services"}
+var valuesCapacityDistributionStrategy = []string{"balanced-only", "balanced-best-effort", "reservations-then-balanced"}
+
+var valuesCapacityReservationPreference = []string{"capacity-reservations-only", "capacity-reservations-first", "none", "default"}
+
+var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services", "apple"}
 
 var valuesInstanceGeneration = []string{"current", "previous"}
 
@@ -2768,7 +2868,7 @@ var valuesPredictiveScalingMaxCapacityBreachBehavior = []string{"HonorMaxCapacit
 
 var valuesPredictiveScalingMode = []string{"ForecastAndScale", "ForecastOnly"}
 
-var valuesRefreshStrategy = []string{"Rolling"}
+var valuesRefreshStrategy = []string{"Rolling", "ReplaceRootVolume"}
 
 var valuesScaleInProtectedInstances = []string{"Refresh", "Ignore", "Wait"}
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/autoscaling/2011-01-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/autoscaling.txt; DO NOT EDIT.
 
 package autoscaling
 
@@ -71,6 +71,15 @@ func (v *ActivityType) AppendXML(b []byte) []byte {
 		b = append(b, "<Activity>"...)
 		b = v.Activity.AppendXML(b)
 		b = append(b, "</Activity>"...)
+	}
+	if v.Activities != nil {
+		b = append(b, "<Activities>"...)
+		for _, e := range v.Activities {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Activities>"...)
 	}
 	return b
 }
@@ -154,6 +163,13 @@ func (v *AutoScalingGroup) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<member>", e)
 		}
 		b = append(b, "</AvailabilityZones>"...)
+	}
+	if v.AvailabilityZoneIds != nil {
+		b = append(b, "<AvailabilityZoneIds>"...)
+		for _, e := range v.AvailabilityZoneIds {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</AvailabilityZoneIds>"...)
 	}
 	if v.LoadBalancerNames != nil {
 		b = append(b, "<LoadBalancerNames>"...)
@@ -245,15 +261,31 @@ func (v *AutoScalingGroup) AppendXML(b []byte) []byte {
 		b = v.InstanceMaintenancePolicy.AppendXML(b)
 		b = append(b, "</InstanceMaintenancePolicy>"...)
 	}
+	b = xmlenc.String(b, "<DeletionProtection>", v.DeletionProtection)
 	if v.AvailabilityZoneDistribution != nil {
 		b = append(b, "<AvailabilityZoneDistribution>"...)
 		b = v.AvailabilityZoneDistribution.AppendXML(b)
 		b = append(b, "</AvailabilityZoneDistribution>"...)
 	}
+	if v.AvailabilityZoneImpairmentPolicy != nil {
+		b = append(b, "<AvailabilityZoneImpairmentPolicy>"...)
+		b = v.AvailabilityZoneImpairmentPolicy.AppendXML(b)
+		b = append(b, "</AvailabilityZoneImpairmentPolicy>"...)
+	}
 	if v.CapacityReservationSpecification != nil {
 		b = append(b, "<CapacityReservationSpecification>"...)
 		b = v.CapacityReservationSpecification.AppendXML(b)
 		b = append(b, "</CapacityReservationSpecification>"...)
+	}
+	if v.InstanceLifecyclePolicy != nil {
+		b = append(b, "<InstanceLifecyclePolicy>"...)
+		b = v.InstanceLifecyclePolicy.AppendXML(b)
+		b = append(b, "</InstanceLifecyclePolicy>"...)
+	}
+	if v.Operator != nil {
+		b = append(b, "<Operator>"...)
+		b = v.Operator.AppendXML(b)
+		b = append(b, "</Operator>"...)
 	}
 	return b
 }
@@ -285,6 +317,7 @@ func (v *AutoScalingInstanceDetails) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<InstanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<AutoScalingGroupName>", v.AutoScalingGroupName)
 	b = xmlenc.String(b, "<AvailabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<AvailabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<LifecycleState>", v.LifecycleState)
 	b = xmlenc.String(b, "<HealthStatus>", v.HealthStatus)
 	b = xmlenc.String(b, "<LaunchConfigurationName>", v.LaunchConfigurationName)
@@ -293,6 +326,7 @@ func (v *AutoScalingInstanceDetails) AppendXML(b []byte) []byte {
 		b = v.LaunchTemplate.AppendXML(b)
 		b = append(b, "</LaunchTemplate>"...)
 	}
+	b = xmlenc.String(b, "<ImageId>", v.ImageId)
 	b = xmlenc.Bool(b, "<ProtectedFromScaleIn>", v.ProtectedFromScaleIn)
 	b = xmlenc.String(b, "<WeightedCapacity>", v.WeightedCapacity)
 	return b
@@ -326,12 +360,35 @@ func (v *AvailabilityZoneDistribution) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *AvailabilityZoneImpairmentPolicy) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<ZonalShiftEnabled>", v.ZonalShiftEnabled)
+	b = xmlenc.String(b, "<ImpairedZoneHealthCheckBehavior>", v.ImpairedZoneHealthCheckBehavior)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *BaselineEbsBandwidthMbpsRequest) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
 	b = xmlenc.Int(b, "<Min>", v.Min)
 	b = xmlenc.Int(b, "<Max>", v.Max)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *BaselinePerformanceFactorsRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Cpu != nil {
+		b = append(b, "<Cpu>"...)
+		b = v.Cpu.AppendXML(b)
+		b = append(b, "</Cpu>"...)
+	}
 	return b
 }
 
@@ -422,6 +479,33 @@ func (v *CapacityReservationSpecification) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<CapacityReservationPreference>", v.CapacityReservationPreference)
+	if v.CapacityReservationTarget != nil {
+		b = append(b, "<CapacityReservationTarget>"...)
+		b = v.CapacityReservationTarget.AppendXML(b)
+		b = append(b, "</CapacityReservationTarget>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityReservationTarget) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.CapacityReservationIds != nil {
+		b = append(b, "<CapacityReservationIds>"...)
+		for _, e := range v.CapacityReservationIds {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</CapacityReservationIds>"...)
+	}
+	if v.CapacityReservationResourceGroupArns != nil {
+		b = append(b, "<CapacityReservationResourceGroupArns>"...)
+		for _, e := range v.CapacityReservationResourceGroupArns {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</CapacityReservationResourceGroupArns>"...)
+	}
 	return b
 }
 
@@ -429,6 +513,23 @@ func (v *CapacityReservationSpecification) AppendXML(b []byte) []byte {
 func (v *CompleteLifecycleActionAnswer) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CpuPerformanceFactorRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.References != nil {
+		b = append(b, "<Reference>"...)
+		for _, e := range v.References {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</Reference>"...)
 	}
 	return b
 }
@@ -451,6 +552,7 @@ func (v *CustomizedMetricSpecification) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<Statistic>", v.Statistic)
 	b = xmlenc.String(b, "<Unit>", v.Unit)
+	b = xmlenc.Int(b, "<Period>", v.Period)
 	if v.Metrics != nil {
 		b = append(b, "<Metrics>"...)
 		for _, e := range v.Metrics {
@@ -460,7 +562,6 @@ func (v *CustomizedMetricSpecification) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Metrics>"...)
 	}
-	b = xmlenc.Int(b, "<Period>", v.Period)
 	return b
 }
 
@@ -762,6 +863,21 @@ func (v *DetachTrafficSourcesResultType) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DistributionSegment) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TargetCapacityTypes != nil {
+		b = append(b, "<TargetCapacityTypes>"...)
+		for _, e := range v.TargetCapacityTypes {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</TargetCapacityTypes>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Ebs) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -862,6 +978,7 @@ func (v *Instance) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<InstanceId>", v.InstanceId)
 	b = xmlenc.String(b, "<InstanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<AvailabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<AvailabilityZoneId>", v.AvailabilityZoneId)
 	b = xmlenc.String(b, "<LifecycleState>", v.LifecycleState)
 	b = xmlenc.String(b, "<HealthStatus>", v.HealthStatus)
 	b = xmlenc.String(b, "<LaunchConfigurationName>", v.LaunchConfigurationName)
@@ -870,8 +987,22 @@ func (v *Instance) AppendXML(b []byte) []byte {
 		b = v.LaunchTemplate.AppendXML(b)
 		b = append(b, "</LaunchTemplate>"...)
 	}
+	b = xmlenc.String(b, "<ImageId>", v.ImageId)
 	b = xmlenc.Bool(b, "<ProtectedFromScaleIn>", v.ProtectedFromScaleIn)
 	b = xmlenc.String(b, "<WeightedCapacity>", v.WeightedCapacity)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceLifecyclePolicy) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.RetentionTriggers != nil {
+		b = append(b, "<RetentionTriggers>"...)
+		b = v.RetentionTriggers.AppendXML(b)
+		b = append(b, "</RetentionTriggers>"...)
+	}
 	return b
 }
 
@@ -938,6 +1069,7 @@ func (v *InstanceRefresh) AppendXML(b []byte) []byte {
 		b = v.RollbackDetails.AppendXML(b)
 		b = append(b, "</RollbackDetails>"...)
 	}
+	b = xmlenc.String(b, "<Strategy>", v.Strategy)
 	return b
 }
 
@@ -1092,6 +1224,11 @@ func (v *InstanceRequirements) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</AllowedInstanceTypes>"...)
 	}
+	if v.BaselinePerformanceFactors != nil {
+		b = append(b, "<BaselinePerformanceFactors>"...)
+		b = v.BaselinePerformanceFactors.AppendXML(b)
+		b = append(b, "</BaselinePerformanceFactors>"...)
+	}
 	return b
 }
 
@@ -1115,6 +1252,15 @@ func (v *InstancesDistribution) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<SpotAllocationStrategy>", v.SpotAllocationStrategy)
 	b = xmlenc.Int(b, "<SpotInstancePools>", v.SpotInstancePools)
 	b = xmlenc.String(b, "<SpotMaxPrice>", v.SpotMaxPrice)
+	if v.DistributionSegments != nil {
+		b = append(b, "<DistributionSegments>"...)
+		for _, e := range v.DistributionSegments {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</DistributionSegments>"...)
+	}
 	return b
 }
 
@@ -1231,6 +1377,7 @@ func (v *LaunchTemplateOverrides) AppendXML(b []byte) []byte {
 		b = v.InstanceRequirements.AppendXML(b)
 		b = append(b, "</InstanceRequirements>"...)
 	}
+	b = xmlenc.String(b, "<ImageId>", v.ImageId)
 	return b
 }
 
@@ -1454,6 +1601,24 @@ func (v *NotificationConfiguration) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<AutoScalingGroupName>", v.AutoScalingGroupName)
 	b = xmlenc.String(b, "<TopicARN>", v.TopicARN)
 	b = xmlenc.String(b, "<NotificationType>", v.NotificationType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Operator) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Principal>", v.Principal)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PerformanceFactorReferenceRequest) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<InstanceFamily>", v.InstanceFamily)
 	return b
 }
 
@@ -1719,6 +1884,16 @@ func (v *RefreshPreferences) AppendXML(b []byte) []byte {
 		b = append(b, "</AlarmSpecification>"...)
 	}
 	b = xmlenc.Int(b, "<MaxHealthyPercentage>", v.MaxHealthyPercentage)
+	b = xmlenc.Int(b, "<BakeTime>", v.BakeTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RetentionTriggers) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<TerminateHookAbandon>", v.TerminateHookAbandon)
 	return b
 }
 
@@ -1935,6 +2110,7 @@ func (v *TargetTrackingMetricDataQuery) AppendXML(b []byte) []byte {
 		b = append(b, "</MetricStat>"...)
 	}
 	b = xmlenc.String(b, "<Label>", v.Label)
+	b = xmlenc.Int(b, "<Period>", v.Period)
 	b = xmlenc.Bool(b, "<ReturnData>", v.ReturnData)
 	return b
 }

@@ -1,4 +1,4 @@
-// Code generated from models/apis/autoscaling/2011-01-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/autoscaling.txt; DO NOT EDIT.
 
 package autoscaling
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Auto Scaling.
 var Service = &protocol.Service{
 	Name: "autoscaling", Signs: "autoscaling", Policy: "autoscaling", Protocols: []protocol.Protocol{protocol.AWSQuery},
-	Version: "2011-01-01", Namespace: "http://autoscaling.amazonaws.com/doc/2011-01-01/", Target: "", Global: false, Model: "models/apis/autoscaling/2011-01-01/api-2.json",
+	Version: "2011-01-01", Namespace: "http://autoscaling.amazonaws.com/doc/2011-01-01/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationError",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -63,6 +64,7 @@ var Operations = []string{
 	"ExecutePolicy",
 	"ExitStandby",
 	"GetPredictiveScalingForecast",
+	"LaunchInstances",
 	"PutLifecycleHook",
 	"PutNotificationConfiguration",
 	"PutScalingPolicy",

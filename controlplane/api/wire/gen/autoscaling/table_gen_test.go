@@ -1,4 +1,4 @@
-// Code generated from models/apis/autoscaling/2011-01-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/autoscaling.txt; DO NOT EDIT.
 
 package autoscaling_test
 

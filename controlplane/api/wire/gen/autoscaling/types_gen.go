@@ -1,4 +1,4 @@
-// Code generated from models/apis/autoscaling/2011-01-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/autoscaling.txt; DO NOT EDIT.
 
 // Package autoscaling holds the generated types of Auto Scaling; see package gen.
 package autoscaling
@@ -41,7 +41,8 @@ type Activity struct {
 
 // ActivityType is the structure of that name in the model.
 type ActivityType struct {
-	Activity *Activity `xml:"Activity"`
+	Activity   *Activity   `xml:"Activity"`
+	Activities []*Activity `xml:"Activities>member"`
 }
 
 // AdjustmentType is the structure of that name in the model.
@@ -82,8 +83,9 @@ type AttachTrafficSourcesResultType struct {
 
 // AttachTrafficSourcesType is the structure of that name in the model.
 type AttachTrafficSourcesType struct {
-	AutoScalingGroupName *string
-	TrafficSources       []*TrafficSourceIdentifier
+	AutoScalingGroupName     *string
+	TrafficSources           []*TrafficSourceIdentifier
+	SkipZonalShiftValidation *bool
 }
 
 // AutoScalingGroup is the structure of that name in the model.
@@ -99,6 +101,7 @@ type AutoScalingGroup struct {
 	PredictedCapacity                *int64                            `xml:"PredictedCapacity"`
 	DefaultCooldown                  *int64                            `xml:"DefaultCooldown"`
 	AvailabilityZones                []string                          `xml:"AvailabilityZones>member"`
+	AvailabilityZoneIds              []string                          `xml:"AvailabilityZoneIds>member"`
 	LoadBalancerNames                []string                          `xml:"LoadBalancerNames>member"`
 	TargetGroupARNs                  []string                          `xml:"TargetGroupARNs>member"`
 	HealthCheckType                  *string                           `xml:"HealthCheckType"`
@@ -123,13 +126,18 @@ type AutoScalingGroup struct {
 	DefaultInstanceWarmup            *int64                            `xml:"DefaultInstanceWarmup"`
 	TrafficSources                   []*TrafficSourceIdentifier        `xml:"TrafficSources>member"`
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy        `xml:"InstanceMaintenancePolicy"`
+	DeletionProtection               *string                           `xml:"DeletionProtection"`
 	AvailabilityZoneDistribution     *AvailabilityZoneDistribution     `xml:"AvailabilityZoneDistribution"`
+	AvailabilityZoneImpairmentPolicy *AvailabilityZoneImpairmentPolicy `xml:"AvailabilityZoneImpairmentPolicy"`
 	CapacityReservationSpecification *CapacityReservationSpecification `xml:"CapacityReservationSpecification"`
+	InstanceLifecyclePolicy          *InstanceLifecyclePolicy          `xml:"InstanceLifecyclePolicy"`
+	Operator                         *Operator                         `xml:"Operator"`
 }
 
 // AutoScalingGroupNamesType is the structure of that name in the model.
 type AutoScalingGroupNamesType struct {
 	AutoScalingGroupNames []string
+	IncludeInstances      *bool
 	NextToken             *string
 	MaxRecords            *int64
 	Filters               []*Filter
@@ -147,10 +155,12 @@ type AutoScalingInstanceDetails struct {
 	InstanceType            *string                      `xml:"InstanceType"`
 	AutoScalingGroupName    *string                      `xml:"AutoScalingGroupName"`
 	AvailabilityZone        *string                      `xml:"AvailabilityZone"`
+	AvailabilityZoneId      *string                      `xml:"AvailabilityZoneId"`
 	LifecycleState          *string                      `xml:"LifecycleState"`
 	HealthStatus            *string                      `xml:"HealthStatus"`
 	LaunchConfigurationName *string                      `xml:"LaunchConfigurationName"`
 	LaunchTemplate          *LaunchTemplateSpecification `xml:"LaunchTemplate"`
+	ImageId                 *string                      `xml:"ImageId"`
 	ProtectedFromScaleIn    *bool                        `xml:"ProtectedFromScaleIn"`
 	WeightedCapacity        *string                      `xml:"WeightedCapacity"`
 }
@@ -166,10 +176,21 @@ type AvailabilityZoneDistribution struct {
 	CapacityDistributionStrategy *string `xml:"CapacityDistributionStrategy"`
 }
 
+// AvailabilityZoneImpairmentPolicy is the structure of that name in the model.
+type AvailabilityZoneImpairmentPolicy struct {
+	ZonalShiftEnabled               *bool   `xml:"ZonalShiftEnabled"`
+	ImpairedZoneHealthCheckBehavior *string `xml:"ImpairedZoneHealthCheckBehavior"`
+}
+
 // BaselineEbsBandwidthMbpsRequest is the structure of that name in the model.
 type BaselineEbsBandwidthMbpsRequest struct {
 	Min *int64 `xml:"Min"`
 	Max *int64 `xml:"Max"`
+}
+
+// BaselinePerformanceFactorsRequest is the structure of that name in the model.
+type BaselinePerformanceFactorsRequest struct {
+	Cpu *CpuPerformanceFactorRequest `xml:"Cpu"`
 }
 
 // BatchDeleteScheduledActionAnswer is the structure of that name in the model.
@@ -220,7 +241,14 @@ type CapacityForecast struct {
 
 // CapacityReservationSpecification is the structure of that name in the model.
 type CapacityReservationSpecification struct {
-	CapacityReservationPreference *string `xml:"CapacityReservationPreference"`
+	CapacityReservationPreference *string                    `xml:"CapacityReservationPreference"`
+	CapacityReservationTarget     *CapacityReservationTarget `xml:"CapacityReservationTarget"`
+}
+
+// CapacityReservationTarget is the structure of that name in the model.
+type CapacityReservationTarget struct {
+	CapacityReservationIds               []string `xml:"CapacityReservationIds>member"`
+	CapacityReservationResourceGroupArns []string `xml:"CapacityReservationResourceGroupArns>member"`
 }
 
 // CompleteLifecycleActionAnswer is the structure of that name in the model.
@@ -234,6 +262,11 @@ type CompleteLifecycleActionType struct {
 	LifecycleActionToken  *string
 	LifecycleActionResult *string
 	InstanceId            *string
+}
+
+// CpuPerformanceFactorRequest is the structure of that name in the model.
+type CpuPerformanceFactorRequest struct {
+	References []*PerformanceFactorReferenceRequest `xml:"Reference>item"`
 }
 
 // CreateAutoScalingGroupType is the structure of that name in the model.
@@ -267,6 +300,7 @@ type CreateAutoScalingGroupType struct {
 	TrafficSources                   []*TrafficSourceIdentifier
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
 	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
+	SkipZonalShiftValidation         *bool
 	CapacityReservationSpecification *CapacityReservationSpecification
 }
 
@@ -305,8 +339,8 @@ type CustomizedMetricSpecification struct {
 	Dimensions []*MetricDimension               `xml:"Dimensions>member"`
 	Statistic  *string                          `xml:"Statistic"`
 	Unit       *string                          `xml:"Unit"`
-	Metrics    []*TargetTrackingMetricDataQuery `xml:"Metrics>member"`
 	Period     *int64                           `xml:"Period"`
+	Metrics    []*TargetTrackingMetricDataQuery `xml:"Metrics>member"`
 }
 
 // DeleteAutoScalingGroupType is the structure of that name in the model.
@@ -598,6 +632,11 @@ type DisableMetricsCollectionQuery struct {
 	Metrics              []string
 }
 
+// DistributionSegment is the structure of that name in the model.
+type DistributionSegment struct {
+	TargetCapacityTypes []string `xml:"TargetCapacityTypes>member"`
+}
+
 // Ebs is the structure of that name in the model.
 type Ebs struct {
 	SnapshotId          *string `xml:"SnapshotId"`
@@ -687,12 +726,19 @@ type Instance struct {
 	InstanceId              *string                      `xml:"InstanceId"`
 	InstanceType            *string                      `xml:"InstanceType"`
 	AvailabilityZone        *string                      `xml:"AvailabilityZone"`
+	AvailabilityZoneId      *string                      `xml:"AvailabilityZoneId"`
 	LifecycleState          *string                      `xml:"LifecycleState"`
 	HealthStatus            *string                      `xml:"HealthStatus"`
 	LaunchConfigurationName *string                      `xml:"LaunchConfigurationName"`
 	LaunchTemplate          *LaunchTemplateSpecification `xml:"LaunchTemplate"`
+	ImageId                 *string                      `xml:"ImageId"`
 	ProtectedFromScaleIn    *bool                        `xml:"ProtectedFromScaleIn"`
 	WeightedCapacity        *string                      `xml:"WeightedCapacity"`
+}
+
+// InstanceLifecyclePolicy is the structure of that name in the model.
+type InstanceLifecyclePolicy struct {
+	RetentionTriggers *RetentionTriggers `xml:"RetentionTriggers"`
 }
 
 // InstanceMaintenancePolicy is the structure of that name in the model.
@@ -727,6 +773,7 @@ type InstanceRefresh struct {
 	Preferences          *RefreshPreferences             `xml:"Preferences"`
 	DesiredConfiguration *DesiredConfiguration           `xml:"DesiredConfiguration"`
 	RollbackDetails      *RollbackDetails                `xml:"RollbackDetails"`
+	Strategy             *string                         `xml:"Strategy"`
 }
 
 // InstanceRefreshLivePoolProgress is the structure of that name in the model.
@@ -749,30 +796,31 @@ type InstanceRefreshWarmPoolProgress struct {
 
 // InstanceRequirements is the structure of that name in the model.
 type InstanceRequirements struct {
-	VCpuCount                                      *VCpuCountRequest                 `xml:"VCpuCount"`
-	MemoryMiB                                      *MemoryMiBRequest                 `xml:"MemoryMiB"`
-	CpuManufacturers                               []string                          `xml:"CpuManufacturers>member"`
-	MemoryGiBPerVCpu                               *MemoryGiBPerVCpuRequest          `xml:"MemoryGiBPerVCpu"`
-	ExcludedInstanceTypes                          []string                          `xml:"ExcludedInstanceTypes>member"`
-	InstanceGenerations                            []string                          `xml:"InstanceGenerations>member"`
-	SpotMaxPricePercentageOverLowestPrice          *int64                            `xml:"SpotMaxPricePercentageOverLowestPrice"`
-	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                            `xml:"MaxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
-	OnDemandMaxPricePercentageOverLowestPrice      *int64                            `xml:"OnDemandMaxPricePercentageOverLowestPrice"`
-	BareMetal                                      *string                           `xml:"BareMetal"`
-	BurstablePerformance                           *string                           `xml:"BurstablePerformance"`
-	RequireHibernateSupport                        *bool                             `xml:"RequireHibernateSupport"`
-	NetworkInterfaceCount                          *NetworkInterfaceCountRequest     `xml:"NetworkInterfaceCount"`
-	LocalStorage                                   *string                           `xml:"LocalStorage"`
-	LocalStorageTypes                              []string                          `xml:"LocalStorageTypes>member"`
-	TotalLocalStorageGB                            *TotalLocalStorageGBRequest       `xml:"TotalLocalStorageGB"`
-	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbpsRequest  `xml:"BaselineEbsBandwidthMbps"`
-	AcceleratorTypes                               []string                          `xml:"AcceleratorTypes>member"`
-	AcceleratorCount                               *AcceleratorCountRequest          `xml:"AcceleratorCount"`
-	AcceleratorManufacturers                       []string                          `xml:"AcceleratorManufacturers>member"`
-	AcceleratorNames                               []string                          `xml:"AcceleratorNames>member"`
-	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiBRequest `xml:"AcceleratorTotalMemoryMiB"`
-	NetworkBandwidthGbps                           *NetworkBandwidthGbpsRequest      `xml:"NetworkBandwidthGbps"`
-	AllowedInstanceTypes                           []string                          `xml:"AllowedInstanceTypes>member"`
+	VCpuCount                                      *VCpuCountRequest                  `xml:"VCpuCount"`
+	MemoryMiB                                      *MemoryMiBRequest                  `xml:"MemoryMiB"`
+	CpuManufacturers                               []string                           `xml:"CpuManufacturers>member"`
+	MemoryGiBPerVCpu                               *MemoryGiBPerVCpuRequest           `xml:"MemoryGiBPerVCpu"`
+	ExcludedInstanceTypes                          []string                           `xml:"ExcludedInstanceTypes>member"`
+	InstanceGenerations                            []string                           `xml:"InstanceGenerations>member"`
+	SpotMaxPricePercentageOverLowestPrice          *int64                             `xml:"SpotMaxPricePercentageOverLowestPrice"`
+	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                             `xml:"MaxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
+	OnDemandMaxPricePercentageOverLowestPrice      *int64                             `xml:"OnDemandMaxPricePercentageOverLowestPrice"`
+	BareMetal                                      *string                            `xml:"BareMetal"`
+	BurstablePerformance                           *string                            `xml:"BurstablePerformance"`
+	RequireHibernateSupport                        *bool                              `xml:"RequireHibernateSupport"`
+	NetworkInterfaceCount                          *NetworkInterfaceCountRequest      `xml:"NetworkInterfaceCount"`
+	LocalStorage                                   *string                            `xml:"LocalStorage"`
+	LocalStorageTypes                              []string                           `xml:"LocalStorageTypes>member"`
+	TotalLocalStorageGB                            *TotalLocalStorageGBRequest        `xml:"TotalLocalStorageGB"`
+	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbpsRequest   `xml:"BaselineEbsBandwidthMbps"`
+	AcceleratorTypes                               []string                           `xml:"AcceleratorTypes>member"`
+	AcceleratorCount                               *AcceleratorCountRequest           `xml:"AcceleratorCount"`
+	AcceleratorManufacturers                       []string                           `xml:"AcceleratorManufacturers>member"`
+	AcceleratorNames                               []string                           `xml:"AcceleratorNames>member"`
+	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiBRequest  `xml:"AcceleratorTotalMemoryMiB"`
+	NetworkBandwidthGbps                           *NetworkBandwidthGbpsRequest       `xml:"NetworkBandwidthGbps"`
+	AllowedInstanceTypes                           []string                           `xml:"AllowedInstanceTypes>member"`
+	BaselinePerformanceFactors                     *BaselinePerformanceFactorsRequest `xml:"BaselinePerformanceFactors"`
 }
 
 // InstanceReusePolicy is the structure of that name in the model.
@@ -782,12 +830,13 @@ type InstanceReusePolicy struct {
 
 // InstancesDistribution is the structure of that name in the model.
 type InstancesDistribution struct {
-	OnDemandAllocationStrategy          *string `xml:"OnDemandAllocationStrategy"`
-	OnDemandBaseCapacity                *int64  `xml:"OnDemandBaseCapacity"`
-	OnDemandPercentageAboveBaseCapacity *int64  `xml:"OnDemandPercentageAboveBaseCapacity"`
-	SpotAllocationStrategy              *string `xml:"SpotAllocationStrategy"`
-	SpotInstancePools                   *int64  `xml:"SpotInstancePools"`
-	SpotMaxPrice                        *string `xml:"SpotMaxPrice"`
+	OnDemandAllocationStrategy          *string                `xml:"OnDemandAllocationStrategy"`
+	OnDemandBaseCapacity                *int64                 `xml:"OnDemandBaseCapacity"`
+	OnDemandPercentageAboveBaseCapacity *int64                 `xml:"OnDemandPercentageAboveBaseCapacity"`
+	SpotAllocationStrategy              *string                `xml:"SpotAllocationStrategy"`
+	SpotInstancePools                   *int64                 `xml:"SpotInstancePools"`
+	SpotMaxPrice                        *string                `xml:"SpotMaxPrice"`
+	DistributionSegments                []*DistributionSegment `xml:"DistributionSegments>member"`
 }
 
 // LaunchConfiguration is the structure of that name in the model.
@@ -844,6 +893,7 @@ type LaunchTemplateOverrides struct {
 	WeightedCapacity            *string                      `xml:"WeightedCapacity"`
 	LaunchTemplateSpecification *LaunchTemplateSpecification `xml:"LaunchTemplateSpecification"`
 	InstanceRequirements        *InstanceRequirements        `xml:"InstanceRequirements"`
+	ImageId                     *string                      `xml:"ImageId"`
 }
 
 // LaunchTemplateSpecification is the structure of that name in the model.
@@ -970,6 +1020,16 @@ type NotificationConfiguration struct {
 	AutoScalingGroupName *string `xml:"AutoScalingGroupName"`
 	TopicARN             *string `xml:"TopicARN"`
 	NotificationType     *string `xml:"NotificationType"`
+}
+
+// Operator is the structure of that name in the model.
+type Operator struct {
+	Principal *string `xml:"Principal"`
+}
+
+// PerformanceFactorReferenceRequest is the structure of that name in the model.
+type PerformanceFactorReferenceRequest struct {
+	InstanceFamily *string `xml:"InstanceFamily"`
 }
 
 // PoliciesType is the structure of that name in the model.
@@ -1145,6 +1205,12 @@ type RefreshPreferences struct {
 	StandbyInstances          *string             `xml:"StandbyInstances"`
 	AlarmSpecification        *AlarmSpecification `xml:"AlarmSpecification"`
 	MaxHealthyPercentage      *int64              `xml:"MaxHealthyPercentage"`
+	BakeTime                  *int64              `xml:"BakeTime"`
+}
+
+// RetentionTriggers is the structure of that name in the model.
+type RetentionTriggers struct {
+	TerminateHookAbandon *string `xml:"TerminateHookAbandon"`
 }
 
 // RollbackDetails is the structure of that name in the model.
@@ -1314,6 +1380,7 @@ type TargetTrackingMetricDataQuery struct {
 	Expression *string                   `xml:"Expression"`
 	MetricStat *TargetTrackingMetricStat `xml:"MetricStat"`
 	Label      *string                   `xml:"Label"`
+	Period     *int64                    `xml:"Period"`
 	ReturnData *bool                     `xml:"ReturnData"`
 }
 
@@ -1376,6 +1443,7 @@ type UpdateAutoScalingGroupType struct {
 	DefaultInstanceWarmup            *int64
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
 	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
+	SkipZonalShiftValidation         *bool
 	CapacityReservationSpecification *CapacityReservationSpecification
 }
 

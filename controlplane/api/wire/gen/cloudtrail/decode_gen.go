@@ -1,4 +1,4 @@
-// Code generated from models/apis/cloudtrail/2013-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudtrail.txt; DO NOT EDIT.
 
 package cloudtrail
 
@@ -148,6 +148,8 @@ func (v *CreateTrailRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.TagsList = append(v.TagsList, e)
 			}
 			d.Count(k, len(v.TagsList), 0, 200)
+		case "RecursiveLogging":
+			d.Default(k, "true")
 		default:
 			d.Unknown(k)
 		}
@@ -486,6 +488,8 @@ func (v *UpdateTrailRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.KmsKeyId = d.Text(k)
 		case "IsOrganizationTrail":
 			v.IsOrganizationTrail = d.Bool(k)
+		case "RecursiveLogging":
+			d.Default(k, "true")
 		default:
 			d.Unknown(k)
 		}

@@ -1,4 +1,4 @@
-// Code generated from models/apis/cloudtrail/2013-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudtrail.txt; DO NOT EDIT.
 
 package cloudtrail
 
@@ -145,6 +145,10 @@ func (v *CreateTrailResponse) AppendDocument(w *document.Writer) {
 		if v.IsOrganizationTrail != nil {
 			w.Name("IsOrganizationTrail")
 			w.Bool(*v.IsOrganizationTrail)
+		}
+		if v.RecursiveLogging != nil {
+			w.Name("RecursiveLogging")
+			w.Bool(*v.RecursiveLogging)
 		}
 	}
 	w.EndMap()
@@ -614,6 +618,10 @@ func (v *Trail) AppendDocument(w *document.Writer) {
 			w.Name("IsOrganizationTrail")
 			w.Bool(*v.IsOrganizationTrail)
 		}
+		if v.RecursiveLogging != nil {
+			w.Name("RecursiveLogging")
+			w.Bool(*v.RecursiveLogging)
+		}
 	}
 	w.EndMap()
 }
@@ -693,6 +701,10 @@ func (v *UpdateTrailResponse) AppendDocument(w *document.Writer) {
 		if v.IsOrganizationTrail != nil {
 			w.Name("IsOrganizationTrail")
 			w.Bool(*v.IsOrganizationTrail)
+		}
+		if v.RecursiveLogging != nil {
+			w.Name("RecursiveLogging")
+			w.Bool(*v.RecursiveLogging)
 		}
 	}
 	w.EndMap()

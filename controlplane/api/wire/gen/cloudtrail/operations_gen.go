@@ -1,4 +1,4 @@
-// Code generated from models/apis/cloudtrail/2013-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudtrail.txt; DO NOT EDIT.
 
 package cloudtrail
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes AWS CloudTrail.
 var Service = &protocol.Service{
 	Name: "cloudtrail", Signs: "cloudtrail", Policy: "cloudtrail", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2013-11-01", Namespace: "", Target: "com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101", Global: false, Model: "models/apis/cloudtrail/2013-11-01/api-2.json",
+	Version: "2013-11-01", Namespace: "", Target: "com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidParameterException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -16,9 +17,11 @@ var Operations = []string{
 	"AddTags",
 	"CancelQuery",
 	"CreateChannel",
+	"CreateDashboard",
 	"CreateEventDataStore",
 	"CreateTrail",
 	"DeleteChannel",
+	"DeleteDashboard",
 	"DeleteEventDataStore",
 	"DeleteResourcePolicy",
 	"DeleteTrail",
@@ -27,7 +30,10 @@ var Operations = []string{
 	"DescribeTrails",
 	"DisableFederation",
 	"EnableFederation",
+	"GenerateQuery",
 	"GetChannel",
+	"GetDashboard",
+	"GetEventConfiguration",
 	"GetEventDataStore",
 	"GetEventSelectors",
 	"GetImport",
@@ -37,21 +43,26 @@ var Operations = []string{
 	"GetTrail",
 	"GetTrailStatus",
 	"ListChannels",
+	"ListDashboards",
 	"ListEventDataStores",
 	"ListImportFailures",
 	"ListImports",
+	"ListInsightsData",
 	"ListInsightsMetricData",
 	"ListPublicKeys",
 	"ListQueries",
 	"ListTags",
 	"ListTrails",
 	"LookupEvents",
+	"PutEventConfiguration",
 	"PutEventSelectors",
 	"PutInsightSelectors",
 	"PutResourcePolicy",
 	"RegisterOrganizationDelegatedAdmin",
 	"RemoveTags",
 	"RestoreEventDataStore",
+	"SearchSampleQueries",
+	"StartDashboardRefresh",
 	"StartEventDataStoreIngestion",
 	"StartImport",
 	"StartLogging",
@@ -60,6 +71,7 @@ var Operations = []string{
 	"StopImport",
 	"StopLogging",
 	"UpdateChannel",
+	"UpdateDashboard",
 	"UpdateEventDataStore",
 	"UpdateTrail",
 }

@@ -1,4 +1,4 @@
-// Code generated from models/apis/cloudtrail/2013-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudtrail.txt; DO NOT EDIT.
 
 package cloudtrail_test
 

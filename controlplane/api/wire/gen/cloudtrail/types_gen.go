@@ -1,4 +1,4 @@
-// Code generated from models/apis/cloudtrail/2013-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudtrail.txt; DO NOT EDIT.
 
 // Package cloudtrail holds the generated types of AWS CloudTrail; see package gen.
 package cloudtrail
@@ -63,6 +63,7 @@ type CreateTrailResponse struct {
 	CloudWatchLogsRoleArn      *string
 	KmsKeyId                   *string
 	IsOrganizationTrail        *bool
+	RecursiveLogging           *bool
 }
 
 // DataResource is the structure of that name in the model.
@@ -283,6 +284,7 @@ type Trail struct {
 	HasCustomEventSelectors    *bool
 	HasInsightSelectors        *bool
 	IsOrganizationTrail        *bool
+	RecursiveLogging           *bool
 }
 
 // TrailInfo is the structure of that name in the model.
@@ -322,6 +324,7 @@ type UpdateTrailResponse struct {
 	CloudWatchLogsRoleArn      *string
 	KmsKeyId                   *string
 	IsOrganizationTrail        *bool
+	RecursiveLogging           *bool
 }
 
 // Values of ReadWriteType.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/monitoring/2010-08-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudwatch.txt; DO NOT EDIT.
 
 package cloudwatch
 
@@ -51,6 +51,8 @@ func (v *DescribeAlarmHistoryInput) DecodeQuery(d *query.Decoder, n *query.Node)
 		case "AlarmName":
 			v.AlarmName = d.Text(k)
 			d.Length(k, v.AlarmName, 1, 255)
+		case "AlarmContributorId":
+			d.Refuse(k)
 		case "AlarmTypes":
 			v.AlarmTypes = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -393,8 +395,7 @@ func (v *ListMetricsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "IncludeLinkedAccounts":
 			v.IncludeLinkedAccounts = d.Bool(k)
 		case "OwningAccount":
-			v.OwningAccount = d.Text(k)
-			d.Length(k, v.OwningAccount, 1, 255)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -464,8 +465,7 @@ func (v *MetricDataQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Period = d.Int(k, 32)
 			d.InRange(k, v.Period, 1, 9223372036854775807)
 		case "AccountId":
-			v.AccountId = d.Text(k)
-			d.Length(k, v.AccountId, 1, 255)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -619,6 +619,8 @@ func (v *PutDashboardInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DashboardName = d.Text(k)
 		case "DashboardBody":
 			v.DashboardBody = d.Text(k)
+		case "Tags":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -720,6 +722,14 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "ThresholdMetricId":
 			v.ThresholdMetricId = d.Text(k)
 			d.Length(k, v.ThresholdMetricId, 1, 255)
+		case "EvaluationWindow":
+			d.Refuse(k, "false", "0")
+		case "WarmUpConfiguration":
+			d.Refuse(k, "false", "0")
+		case "EvaluationCriteria":
+			d.Refuse(k, "false", "0")
+		case "EvaluationInterval":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -744,6 +754,10 @@ func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.MetricData = append(v.MetricData, e)
 			}
+		case "EntityMetricData":
+			d.Refuse(k, "false", "0")
+		case "StrictEntityValidation":
+			v.StrictEntityValidation = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -865,11 +879,11 @@ func (v *UntagResourceInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(len(v.TagKeys) > 0, n, "TagKeys")
 }
 
-var valuesAlarmType = []string{"CompositeAlarm", "MetricAlarm"}
+var valuesAlarmType = []string{"CompositeAlarm", "MetricAlarm", "LogAlarm"}
 
 var valuesComparisonOperator = []string{"GreaterThanOrEqualToThreshold", "GreaterThanThreshold", "LessThanThreshold", "LessThanOrEqualToThreshold", "LessThanLowerOrGreaterThanUpperThreshold", "LessThanLowerThreshold", "GreaterThanUpperThreshold"}
 
-var valuesHistoryItemType = []string{"ConfigurationUpdate", "StateUpdate", "Action"}
+var valuesHistoryItemType = []string{"ConfigurationUpdate", "StateUpdate", "Action", "AlarmContributorStateUpdate", "AlarmContributorAction"}
 
 var valuesRecentlyActive = []string{"PT3H"}
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/monitoring/2010-08-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudwatch.txt; DO NOT EDIT.
 
 package cloudwatch
 
@@ -17,6 +17,10 @@ func (v *AlarmHistoryItem) AppendDocument(w *document.Writer) {
 		if v.AlarmName != nil {
 			w.Name("AlarmName")
 			w.String(*v.AlarmName)
+		}
+		if v.AlarmContributorId != nil {
+			w.Name("AlarmContributorId")
+			w.String(*v.AlarmContributorId)
 		}
 		if v.AlarmType != nil {
 			w.Name("AlarmType")
@@ -37,6 +41,36 @@ func (v *AlarmHistoryItem) AppendDocument(w *document.Writer) {
 		if v.HistoryData != nil {
 			w.Name("HistoryData")
 			w.String(*v.HistoryData)
+		}
+		if v.AlarmContributorAttributes != nil {
+			w.Name("AlarmContributorAttributes")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.AlarmContributorAttributes)) {
+				e := v.AlarmContributorAttributes[k]
+				w.Name(k)
+				w.String(e)
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AlarmPromQLCriteria) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Query != nil {
+			w.Name("Query")
+			w.String(*v.Query)
+		}
+		if v.PendingPeriod != nil {
+			w.Name("PendingPeriod")
+			w.Int(*v.PendingPeriod)
+		}
+		if v.RecoveryPeriod != nil {
+			w.Name("RecoveryPeriod")
+			w.Int(*v.RecoveryPeriod)
 		}
 	}
 	w.EndMap()
@@ -286,6 +320,14 @@ func (v *DescribeAlarmsOutput) AppendDocument(w *document.Writer) {
 			}
 			w.EndList()
 		}
+		if v.LogAlarms != nil {
+			w.Name("LogAlarms")
+			w.List()
+			for _, e := range v.LogAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
 		if v.NextToken != nil {
 			w.Name("NextToken")
 			w.String(*v.NextToken)
@@ -305,6 +347,34 @@ func (v *Dimension) AppendDocument(w *document.Writer) {
 		if v.Value != nil {
 			w.Name("Value")
 			w.String(*v.Value)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *EvaluationCriteria) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.PromQLCriteria != nil {
+			w.Name("PromQLCriteria")
+			v.PromQLCriteria.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *EvaluationWindow) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WallClockWindow != nil {
+			w.Name("WallClockWindow")
+			v.WallClockWindow.AppendDocument(w)
+		}
+		if v.SlidingWindow != nil {
+			w.Name("SlidingWindow")
+			v.SlidingWindow.AppendDocument(w)
 		}
 	}
 	w.EndMap()
@@ -437,6 +507,118 @@ func (v *ListTagsForResourceOutput) AppendDocument(w *document.Writer) {
 				e.AppendDocument(w)
 			}
 			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *LogAlarm) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AlarmName != nil {
+			w.Name("AlarmName")
+			w.String(*v.AlarmName)
+		}
+		if v.AlarmArn != nil {
+			w.Name("AlarmArn")
+			w.String(*v.AlarmArn)
+		}
+		if v.AlarmDescription != nil {
+			w.Name("AlarmDescription")
+			w.String(*v.AlarmDescription)
+		}
+		if v.AlarmConfigurationUpdatedTimestamp != nil {
+			w.Name("AlarmConfigurationUpdatedTimestamp")
+			w.Time(*v.AlarmConfigurationUpdatedTimestamp)
+		}
+		if v.ActionsEnabled != nil {
+			w.Name("ActionsEnabled")
+			w.Bool(*v.ActionsEnabled)
+		}
+		if v.OKActions != nil {
+			w.Name("OKActions")
+			w.List()
+			for _, e := range v.OKActions {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.AlarmActions != nil {
+			w.Name("AlarmActions")
+			w.List()
+			for _, e := range v.AlarmActions {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.InsufficientDataActions != nil {
+			w.Name("InsufficientDataActions")
+			w.List()
+			for _, e := range v.InsufficientDataActions {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.StateValue != nil {
+			w.Name("StateValue")
+			w.String(*v.StateValue)
+		}
+		if v.StateReason != nil {
+			w.Name("StateReason")
+			w.String(*v.StateReason)
+		}
+		if v.StateReasonData != nil {
+			w.Name("StateReasonData")
+			w.String(*v.StateReasonData)
+		}
+		if v.StateUpdatedTimestamp != nil {
+			w.Name("StateUpdatedTimestamp")
+			w.Time(*v.StateUpdatedTimestamp)
+		}
+		if v.ScheduledQueryConfiguration != nil {
+			w.Name("ScheduledQueryConfiguration")
+			v.ScheduledQueryConfiguration.AppendDocument(w)
+		}
+		if v.QueryResultsToEvaluate != nil {
+			w.Name("QueryResultsToEvaluate")
+			w.Int(*v.QueryResultsToEvaluate)
+		}
+		if v.QueryResultsToAlarm != nil {
+			w.Name("QueryResultsToAlarm")
+			w.Int(*v.QueryResultsToAlarm)
+		}
+		if v.Threshold != nil {
+			w.Name("Threshold")
+			w.Float(*v.Threshold)
+		}
+		if v.ComparisonOperator != nil {
+			w.Name("ComparisonOperator")
+			w.String(*v.ComparisonOperator)
+		}
+		if v.TreatMissingData != nil {
+			w.Name("TreatMissingData")
+			w.String(*v.TreatMissingData)
+		}
+		if v.StateTransitionedTimestamp != nil {
+			w.Name("StateTransitionedTimestamp")
+			w.Time(*v.StateTransitionedTimestamp)
+		}
+		if v.EvaluationState != nil {
+			w.Name("EvaluationState")
+			w.String(*v.EvaluationState)
+		}
+		if v.ActionLogLineCount != nil {
+			w.Name("ActionLogLineCount")
+			w.Int(*v.ActionLogLineCount)
+		}
+		if v.ActionLogLineRoleArn != nil {
+			w.Name("ActionLogLineRoleArn")
+			w.String(*v.ActionLogLineRoleArn)
+		}
+		if v.WarmUpConfiguration != nil {
+			w.Name("WarmUpConfiguration")
+			v.WarmUpConfiguration.AppendDocument(w)
 		}
 	}
 	w.EndMap()
@@ -622,6 +804,22 @@ func (v *MetricAlarm) AppendDocument(w *document.Writer) {
 			w.Name("StateTransitionedTimestamp")
 			w.Time(*v.StateTransitionedTimestamp)
 		}
+		if v.EvaluationWindow != nil {
+			w.Name("EvaluationWindow")
+			v.EvaluationWindow.AppendDocument(w)
+		}
+		if v.WarmUpConfiguration != nil {
+			w.Name("WarmUpConfiguration")
+			v.WarmUpConfiguration.AppendDocument(w)
+		}
+		if v.EvaluationCriteria != nil {
+			w.Name("EvaluationCriteria")
+			v.EvaluationCriteria.AppendDocument(w)
+		}
+		if v.EvaluationInterval != nil {
+			w.Name("EvaluationInterval")
+			w.Int(*v.EvaluationInterval)
+		}
 	}
 	w.EndMap()
 }
@@ -747,6 +945,76 @@ func (v *PutDashboardOutput) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ScheduleConfiguration) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ScheduleExpression != nil {
+			w.Name("ScheduleExpression")
+			w.String(*v.ScheduleExpression)
+		}
+		if v.StartTimeOffset != nil {
+			w.Name("StartTimeOffset")
+			w.Int(*v.StartTimeOffset)
+		}
+		if v.EndTimeOffset != nil {
+			w.Name("EndTimeOffset")
+			w.Int(*v.EndTimeOffset)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *ScheduledQueryConfiguration) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.QueryString != nil {
+			w.Name("QueryString")
+			w.String(*v.QueryString)
+		}
+		if v.LogGroupIdentifiers != nil {
+			w.Name("LogGroupIdentifiers")
+			w.List()
+			for _, e := range v.LogGroupIdentifiers {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.QueryARN != nil {
+			w.Name("QueryARN")
+			w.String(*v.QueryARN)
+		}
+		if v.ScheduledQueryRoleARN != nil {
+			w.Name("ScheduledQueryRoleARN")
+			w.String(*v.ScheduledQueryRoleARN)
+		}
+		if v.ScheduleConfiguration != nil {
+			w.Name("ScheduleConfiguration")
+			v.ScheduleConfiguration.AppendDocument(w)
+		}
+		if v.AggregationExpression != nil {
+			w.Name("AggregationExpression")
+			w.String(*v.AggregationExpression)
+		}
+		if v.Tags != nil {
+			w.Name("Tags")
+			w.List()
+			for _, e := range v.Tags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *SlidingWindow) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *Tag) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -771,6 +1039,34 @@ func (v *TagResourceOutput) AppendDocument(w *document.Writer) {
 // AppendDocument implements document.Appender.
 func (v *UntagResourceOutput) AppendDocument(w *document.Writer) {
 	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *WallClockWindow) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Timezone != nil {
+			w.Name("Timezone")
+			w.String(*v.Timezone)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *WarmUpConfiguration) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WarmUpPeriodDurationInMinutes != nil {
+			w.Name("WarmUpPeriodDurationInMinutes")
+			w.Int(*v.WarmUpPeriodDurationInMinutes)
+		}
+		if v.OnlyStartEvaluatingAfterWarmUpPeriodEnds != nil {
+			w.Name("OnlyStartEvaluatingAfterWarmUpPeriodEnds")
+			w.Bool(*v.OnlyStartEvaluatingAfterWarmUpPeriodEnds)
+		}
+	}
 	w.EndMap()
 }
 
@@ -822,11 +1118,34 @@ func (v *AlarmHistoryItem) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<AlarmName>", v.AlarmName)
+	b = xmlenc.String(b, "<AlarmContributorId>", v.AlarmContributorId)
 	b = xmlenc.String(b, "<AlarmType>", v.AlarmType)
 	b = xmlenc.Time(b, "<Timestamp>", v.Timestamp)
 	b = xmlenc.String(b, "<HistoryItemType>", v.HistoryItemType)
 	b = xmlenc.String(b, "<HistorySummary>", v.HistorySummary)
 	b = xmlenc.String(b, "<HistoryData>", v.HistoryData)
+	if v.AlarmContributorAttributes != nil {
+		b = append(b, "<AlarmContributorAttributes>"...)
+		for _, k := range slices.Sorted(maps.Keys(v.AlarmContributorAttributes)) {
+			e := v.AlarmContributorAttributes[k]
+			b = append(b, "<entry>"...)
+			b = xmlenc.Text(b, "<key>", k)
+			b = xmlenc.Text(b, "<value>", e)
+			b = append(b, "</entry>"...)
+		}
+		b = append(b, "</AlarmContributorAttributes>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AlarmPromQLCriteria) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Query>", v.Query)
+	b = xmlenc.Int(b, "<PendingPeriod>", v.PendingPeriod)
+	b = xmlenc.Int(b, "<RecoveryPeriod>", v.RecoveryPeriod)
 	return b
 }
 
@@ -989,6 +1308,15 @@ func (v *DescribeAlarmsOutput) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</MetricAlarms>"...)
 	}
+	if v.LogAlarms != nil {
+		b = append(b, "<LogAlarms>"...)
+		for _, e := range v.LogAlarms {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</LogAlarms>"...)
+	}
 	b = xmlenc.String(b, "<NextToken>", v.NextToken)
 	return b
 }
@@ -1000,6 +1328,37 @@ func (v *Dimension) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<Name>", v.Name)
 	b = xmlenc.String(b, "<Value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EvaluationCriteria) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.PromQLCriteria != nil {
+		b = append(b, "<PromQLCriteria>"...)
+		b = v.PromQLCriteria.AppendXML(b)
+		b = append(b, "</PromQLCriteria>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *EvaluationWindow) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.WallClockWindow != nil {
+		b = append(b, "<WallClockWindow>"...)
+		b = v.WallClockWindow.AppendXML(b)
+		b = append(b, "</WallClockWindow>"...)
+	}
+	if v.SlidingWindow != nil {
+		b = append(b, "<SlidingWindow>"...)
+		b = v.SlidingWindow.AppendXML(b)
+		b = append(b, "</SlidingWindow>"...)
+	}
 	return b
 }
 
@@ -1120,6 +1479,63 @@ func (v *ListTagsForResourceOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *LogAlarm) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<AlarmName>", v.AlarmName)
+	b = xmlenc.String(b, "<AlarmArn>", v.AlarmArn)
+	b = xmlenc.String(b, "<AlarmDescription>", v.AlarmDescription)
+	b = xmlenc.Time(b, "<AlarmConfigurationUpdatedTimestamp>", v.AlarmConfigurationUpdatedTimestamp)
+	b = xmlenc.Bool(b, "<ActionsEnabled>", v.ActionsEnabled)
+	if v.OKActions != nil {
+		b = append(b, "<OKActions>"...)
+		for _, e := range v.OKActions {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</OKActions>"...)
+	}
+	if v.AlarmActions != nil {
+		b = append(b, "<AlarmActions>"...)
+		for _, e := range v.AlarmActions {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</AlarmActions>"...)
+	}
+	if v.InsufficientDataActions != nil {
+		b = append(b, "<InsufficientDataActions>"...)
+		for _, e := range v.InsufficientDataActions {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</InsufficientDataActions>"...)
+	}
+	b = xmlenc.String(b, "<StateValue>", v.StateValue)
+	b = xmlenc.String(b, "<StateReason>", v.StateReason)
+	b = xmlenc.String(b, "<StateReasonData>", v.StateReasonData)
+	b = xmlenc.Time(b, "<StateUpdatedTimestamp>", v.StateUpdatedTimestamp)
+	if v.ScheduledQueryConfiguration != nil {
+		b = append(b, "<ScheduledQueryConfiguration>"...)
+		b = v.ScheduledQueryConfiguration.AppendXML(b)
+		b = append(b, "</ScheduledQueryConfiguration>"...)
+	}
+	b = xmlenc.Int(b, "<QueryResultsToEvaluate>", v.QueryResultsToEvaluate)
+	b = xmlenc.Int(b, "<QueryResultsToAlarm>", v.QueryResultsToAlarm)
+	b = xmlenc.Float(b, "<Threshold>", v.Threshold)
+	b = xmlenc.String(b, "<ComparisonOperator>", v.ComparisonOperator)
+	b = xmlenc.String(b, "<TreatMissingData>", v.TreatMissingData)
+	b = xmlenc.Time(b, "<StateTransitionedTimestamp>", v.StateTransitionedTimestamp)
+	b = xmlenc.String(b, "<EvaluationState>", v.EvaluationState)
+	b = xmlenc.Int(b, "<ActionLogLineCount>", v.ActionLogLineCount)
+	b = xmlenc.String(b, "<ActionLogLineRoleArn>", v.ActionLogLineRoleArn)
+	if v.WarmUpConfiguration != nil {
+		b = append(b, "<WarmUpConfiguration>"...)
+		b = v.WarmUpConfiguration.AppendXML(b)
+		b = append(b, "</WarmUpConfiguration>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MessageData) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1216,6 +1632,22 @@ func (v *MetricAlarm) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<ThresholdMetricId>", v.ThresholdMetricId)
 	b = xmlenc.String(b, "<EvaluationState>", v.EvaluationState)
 	b = xmlenc.Time(b, "<StateTransitionedTimestamp>", v.StateTransitionedTimestamp)
+	if v.EvaluationWindow != nil {
+		b = append(b, "<EvaluationWindow>"...)
+		b = v.EvaluationWindow.AppendXML(b)
+		b = append(b, "</EvaluationWindow>"...)
+	}
+	if v.WarmUpConfiguration != nil {
+		b = append(b, "<WarmUpConfiguration>"...)
+		b = v.WarmUpConfiguration.AppendXML(b)
+		b = append(b, "</WarmUpConfiguration>"...)
+	}
+	if v.EvaluationCriteria != nil {
+		b = append(b, "<EvaluationCriteria>"...)
+		b = v.EvaluationCriteria.AppendXML(b)
+		b = append(b, "</EvaluationCriteria>"...)
+	}
+	b = xmlenc.Int(b, "<EvaluationInterval>", v.EvaluationInterval)
 	return b
 }
 
@@ -1306,6 +1738,58 @@ func (v *PutDashboardOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ScheduleConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<ScheduleExpression>", v.ScheduleExpression)
+	b = xmlenc.Int(b, "<StartTimeOffset>", v.StartTimeOffset)
+	b = xmlenc.Int(b, "<EndTimeOffset>", v.EndTimeOffset)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ScheduledQueryConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<QueryString>", v.QueryString)
+	if v.LogGroupIdentifiers != nil {
+		b = append(b, "<LogGroupIdentifiers>"...)
+		for _, e := range v.LogGroupIdentifiers {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</LogGroupIdentifiers>"...)
+	}
+	b = xmlenc.String(b, "<QueryARN>", v.QueryARN)
+	b = xmlenc.String(b, "<ScheduledQueryRoleARN>", v.ScheduledQueryRoleARN)
+	if v.ScheduleConfiguration != nil {
+		b = append(b, "<ScheduleConfiguration>"...)
+		b = v.ScheduleConfiguration.AppendXML(b)
+		b = append(b, "</ScheduleConfiguration>"...)
+	}
+	b = xmlenc.String(b, "<AggregationExpression>", v.AggregationExpression)
+	if v.Tags != nil {
+		b = append(b, "<Tags>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Tags>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SlidingWindow) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Tag) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1328,6 +1812,25 @@ func (v *UntagResourceOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *WallClockWindow) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Timezone>", v.Timezone)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *WarmUpConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<WarmUpPeriodDurationInMinutes>", v.WarmUpPeriodDurationInMinutes)
+	b = xmlenc.Bool(b, "<OnlyStartEvaluatingAfterWarmUpPeriodEnds>", v.OnlyStartEvaluatingAfterWarmUpPeriodEnds)
 	return b
 }
 

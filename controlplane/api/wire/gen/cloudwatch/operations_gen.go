@@ -1,4 +1,4 @@
-// Code generated from models/apis/monitoring/2010-08-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudwatch.txt; DO NOT EDIT.
 
 package cloudwatch
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon CloudWatch.
 var Service = &protocol.Service{
 	Name: "cloudwatch", Signs: "monitoring", Policy: "cloudwatch", Protocols: []protocol.Protocol{protocol.AWSQuery, protocol.JSON10, protocol.CBOR},
-	Version: "2010-08-01", Namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/", Target: "GraniteServiceVersion20100801", Global: false, Model: "models/apis/monitoring/2010-08-01/api-2.json",
+	Version: "2010-08-01", Namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/", Target: "GraniteServiceVersion20100801", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidParameterValue",
 	Classes: map[string]string{
 		"InternalServiceError":        "InternalServiceFault",
 		"InvalidFormat":               "InvalidFormatFault",
@@ -23,11 +24,16 @@ var Service = &protocol.Service{
 
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
+	"AssociateDatasetKmsKey",
+	"CreateResourceMetricsConfiguration",
+	"DeleteAlarmMuteRule",
 	"DeleteAlarms",
 	"DeleteAnomalyDetector",
 	"DeleteDashboards",
 	"DeleteInsightRules",
 	"DeleteMetricStream",
+	"DeleteResourceMetricsConfiguration",
+	"DescribeAlarmContributors",
 	"DescribeAlarmHistory",
 	"DescribeAlarms",
 	"DescribeAlarmsForMetric",
@@ -35,32 +41,44 @@ var Operations = []string{
 	"DescribeInsightRules",
 	"DisableAlarmActions",
 	"DisableInsightRules",
+	"DisassociateDatasetKmsKey",
 	"EnableAlarmActions",
 	"EnableInsightRules",
+	"GetAlarmMuteRule",
 	"GetDashboard",
+	"GetDataset",
 	"GetInsightRuleReport",
 	"GetMetricData",
 	"GetMetricStatistics",
 	"GetMetricStream",
 	"GetMetricWidgetImage",
+	"GetOTelEnrichment",
+	"GetResourceMetricsConfiguration",
+	"ListAlarmMuteRules",
 	"ListDashboards",
 	"ListManagedInsightRules",
 	"ListMetricStreams",
 	"ListMetrics",
 	"ListTagsForResource",
+	"PutAlarmMuteRule",
 	"PutAnomalyDetector",
 	"PutCompositeAlarm",
 	"PutDashboard",
 	"PutInsightRule",
+	"PutLogAlarm",
 	"PutManagedInsightRules",
 	"PutMetricAlarm",
 	"PutMetricData",
 	"PutMetricStream",
 	"SetAlarmState",
 	"StartMetricStreams",
+	"StartOTelEnrichment",
 	"StopMetricStreams",
+	"StopOTelEnrichment",
 	"TagResource",
 	"UntagResource",
+	"UpdateOTelEnrichment",
+	"UpdateResourceMetricsConfiguration",
 }
 
 // Generated are the actions whose types this package holds.

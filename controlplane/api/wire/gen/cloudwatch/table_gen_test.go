@@ -1,4 +1,4 @@
-// Code generated from models/apis/monitoring/2010-08-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudwatch.txt; DO NOT EDIT.
 
 package cloudwatch_test
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/monitoring/2010-08-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/cloudwatch.txt; DO NOT EDIT.
 
 // Package cloudwatch holds the generated types of Amazon CloudWatch; see package gen.
 package cloudwatch
@@ -7,12 +7,21 @@ import "time"
 
 // AlarmHistoryItem is the structure of that name in the model.
 type AlarmHistoryItem struct {
-	AlarmName       *string    `xml:"AlarmName"`
-	AlarmType       *string    `xml:"AlarmType"`
-	Timestamp       *time.Time `xml:"Timestamp"`
-	HistoryItemType *string    `xml:"HistoryItemType"`
-	HistorySummary  *string    `xml:"HistorySummary"`
-	HistoryData     *string    `xml:"HistoryData"`
+	AlarmName                  *string           `xml:"AlarmName"`
+	AlarmContributorId         *string           `xml:"AlarmContributorId"`
+	AlarmType                  *string           `xml:"AlarmType"`
+	Timestamp                  *time.Time        `xml:"Timestamp"`
+	HistoryItemType            *string           `xml:"HistoryItemType"`
+	HistorySummary             *string           `xml:"HistorySummary"`
+	HistoryData                *string           `xml:"HistoryData"`
+	AlarmContributorAttributes map[string]string `xml:"AlarmContributorAttributes"`
+}
+
+// AlarmPromQLCriteria is the structure of that name in the model.
+type AlarmPromQLCriteria struct {
+	Query          *string `xml:"Query"`
+	PendingPeriod  *int64  `xml:"PendingPeriod"`
+	RecoveryPeriod *int64  `xml:"RecoveryPeriod"`
 }
 
 // CompositeAlarm is the structure of that name in the model.
@@ -129,6 +138,7 @@ type DescribeAlarmsInput struct {
 type DescribeAlarmsOutput struct {
 	CompositeAlarms []*CompositeAlarm `xml:"CompositeAlarms>member"`
 	MetricAlarms    []*MetricAlarm    `xml:"MetricAlarms>member"`
+	LogAlarms       []*LogAlarm       `xml:"LogAlarms>member"`
 	NextToken       *string           `xml:"NextToken"`
 }
 
@@ -152,6 +162,17 @@ type DisableAlarmActionsInput struct {
 // EnableAlarmActionsInput is the structure of that name in the model.
 type EnableAlarmActionsInput struct {
 	AlarmNames []string
+}
+
+// EvaluationCriteria is the structure of that name in the model.
+type EvaluationCriteria struct {
+	PromQLCriteria *AlarmPromQLCriteria `xml:"PromQLCriteria"`
+}
+
+// EvaluationWindow is the structure of that name in the model.
+type EvaluationWindow struct {
+	WallClockWindow *WallClockWindow `xml:"WallClockWindow"`
+	SlidingWindow   *SlidingWindow   `xml:"SlidingWindow"`
 }
 
 // GetDashboardInput is the structure of that name in the model.
@@ -228,7 +249,6 @@ type ListMetricsInput struct {
 	NextToken             *string
 	RecentlyActive        *string
 	IncludeLinkedAccounts *bool
-	OwningAccount         *string
 }
 
 // ListMetricsOutput is the structure of that name in the model.
@@ -248,6 +268,33 @@ type ListTagsForResourceOutput struct {
 	Tags []*Tag `xml:"Tags>member"`
 }
 
+// LogAlarm is the structure of that name in the model.
+type LogAlarm struct {
+	AlarmName                          *string                      `xml:"AlarmName"`
+	AlarmArn                           *string                      `xml:"AlarmArn"`
+	AlarmDescription                   *string                      `xml:"AlarmDescription"`
+	AlarmConfigurationUpdatedTimestamp *time.Time                   `xml:"AlarmConfigurationUpdatedTimestamp"`
+	ActionsEnabled                     *bool                        `xml:"ActionsEnabled"`
+	OKActions                          []string                     `xml:"OKActions>member"`
+	AlarmActions                       []string                     `xml:"AlarmActions>member"`
+	InsufficientDataActions            []string                     `xml:"InsufficientDataActions>member"`
+	StateValue                         *string                      `xml:"StateValue"`
+	StateReason                        *string                      `xml:"StateReason"`
+	StateReasonData                    *string                      `xml:"StateReasonData"`
+	StateUpdatedTimestamp              *time.Time                   `xml:"StateUpdatedTimestamp"`
+	ScheduledQueryConfiguration        *ScheduledQueryConfiguration `xml:"ScheduledQueryConfiguration"`
+	QueryResultsToEvaluate             *int64                       `xml:"QueryResultsToEvaluate"`
+	QueryResultsToAlarm                *int64                       `xml:"QueryResultsToAlarm"`
+	Threshold                          *float64                     `xml:"Threshold"`
+	ComparisonOperator                 *string                      `xml:"ComparisonOperator"`
+	TreatMissingData                   *string                      `xml:"TreatMissingData"`
+	StateTransitionedTimestamp         *time.Time                   `xml:"StateTransitionedTimestamp"`
+	EvaluationState                    *string                      `xml:"EvaluationState"`
+	ActionLogLineCount                 *int64                       `xml:"ActionLogLineCount"`
+	ActionLogLineRoleArn               *string                      `xml:"ActionLogLineRoleArn"`
+	WarmUpConfiguration                *WarmUpConfiguration         `xml:"WarmUpConfiguration"`
+}
+
 // MessageData is the structure of that name in the model.
 type MessageData struct {
 	Code  *string `xml:"Code"`
@@ -263,35 +310,39 @@ type Metric struct {
 
 // MetricAlarm is the structure of that name in the model.
 type MetricAlarm struct {
-	AlarmName                          *string            `xml:"AlarmName"`
-	AlarmArn                           *string            `xml:"AlarmArn"`
-	AlarmDescription                   *string            `xml:"AlarmDescription"`
-	AlarmConfigurationUpdatedTimestamp *time.Time         `xml:"AlarmConfigurationUpdatedTimestamp"`
-	ActionsEnabled                     *bool              `xml:"ActionsEnabled"`
-	OKActions                          []string           `xml:"OKActions>member"`
-	AlarmActions                       []string           `xml:"AlarmActions>member"`
-	InsufficientDataActions            []string           `xml:"InsufficientDataActions>member"`
-	StateValue                         *string            `xml:"StateValue"`
-	StateReason                        *string            `xml:"StateReason"`
-	StateReasonData                    *string            `xml:"StateReasonData"`
-	StateUpdatedTimestamp              *time.Time         `xml:"StateUpdatedTimestamp"`
-	MetricName                         *string            `xml:"MetricName"`
-	Namespace                          *string            `xml:"Namespace"`
-	Statistic                          *string            `xml:"Statistic"`
-	ExtendedStatistic                  *string            `xml:"ExtendedStatistic"`
-	Dimensions                         []*Dimension       `xml:"Dimensions>member"`
-	Period                             *int64             `xml:"Period"`
-	Unit                               *string            `xml:"Unit"`
-	EvaluationPeriods                  *int64             `xml:"EvaluationPeriods"`
-	DatapointsToAlarm                  *int64             `xml:"DatapointsToAlarm"`
-	Threshold                          *float64           `xml:"Threshold"`
-	ComparisonOperator                 *string            `xml:"ComparisonOperator"`
-	TreatMissingData                   *string            `xml:"TreatMissingData"`
-	EvaluateLowSampleCountPercentile   *string            `xml:"EvaluateLowSampleCountPercentile"`
-	Metrics                            []*MetricDataQuery `xml:"Metrics>member"`
-	ThresholdMetricId                  *string            `xml:"ThresholdMetricId"`
-	EvaluationState                    *string            `xml:"EvaluationState"`
-	StateTransitionedTimestamp         *time.Time         `xml:"StateTransitionedTimestamp"`
+	AlarmName                          *string              `xml:"AlarmName"`
+	AlarmArn                           *string              `xml:"AlarmArn"`
+	AlarmDescription                   *string              `xml:"AlarmDescription"`
+	AlarmConfigurationUpdatedTimestamp *time.Time           `xml:"AlarmConfigurationUpdatedTimestamp"`
+	ActionsEnabled                     *bool                `xml:"ActionsEnabled"`
+	OKActions                          []string             `xml:"OKActions>member"`
+	AlarmActions                       []string             `xml:"AlarmActions>member"`
+	InsufficientDataActions            []string             `xml:"InsufficientDataActions>member"`
+	StateValue                         *string              `xml:"StateValue"`
+	StateReason                        *string              `xml:"StateReason"`
+	StateReasonData                    *string              `xml:"StateReasonData"`
+	StateUpdatedTimestamp              *time.Time           `xml:"StateUpdatedTimestamp"`
+	MetricName                         *string              `xml:"MetricName"`
+	Namespace                          *string              `xml:"Namespace"`
+	Statistic                          *string              `xml:"Statistic"`
+	ExtendedStatistic                  *string              `xml:"ExtendedStatistic"`
+	Dimensions                         []*Dimension         `xml:"Dimensions>member"`
+	Period                             *int64               `xml:"Period"`
+	Unit                               *string              `xml:"Unit"`
+	EvaluationPeriods                  *int64               `xml:"EvaluationPeriods"`
+	DatapointsToAlarm                  *int64               `xml:"DatapointsToAlarm"`
+	Threshold                          *float64             `xml:"Threshold"`
+	ComparisonOperator                 *string              `xml:"ComparisonOperator"`
+	TreatMissingData                   *string              `xml:"TreatMissingData"`
+	EvaluateLowSampleCountPercentile   *string              `xml:"EvaluateLowSampleCountPercentile"`
+	Metrics                            []*MetricDataQuery   `xml:"Metrics>member"`
+	ThresholdMetricId                  *string              `xml:"ThresholdMetricId"`
+	EvaluationState                    *string              `xml:"EvaluationState"`
+	StateTransitionedTimestamp         *time.Time           `xml:"StateTransitionedTimestamp"`
+	EvaluationWindow                   *EvaluationWindow    `xml:"EvaluationWindow"`
+	WarmUpConfiguration                *WarmUpConfiguration `xml:"WarmUpConfiguration"`
+	EvaluationCriteria                 *EvaluationCriteria  `xml:"EvaluationCriteria"`
+	EvaluationInterval                 *int64               `xml:"EvaluationInterval"`
 }
 
 // MetricDataQuery is the structure of that name in the model.
@@ -390,8 +441,27 @@ type PutMetricAlarmInput struct {
 
 // PutMetricDataInput is the structure of that name in the model.
 type PutMetricDataInput struct {
-	Namespace  *string
-	MetricData []*MetricDatum
+	Namespace              *string
+	MetricData             []*MetricDatum
+	StrictEntityValidation *bool
+}
+
+// ScheduleConfiguration is the structure of that name in the model.
+type ScheduleConfiguration struct {
+	ScheduleExpression *string `xml:"ScheduleExpression"`
+	StartTimeOffset    *int64  `xml:"StartTimeOffset"`
+	EndTimeOffset      *int64  `xml:"EndTimeOffset"`
+}
+
+// ScheduledQueryConfiguration is the structure of that name in the model.
+type ScheduledQueryConfiguration struct {
+	QueryString           *string                `xml:"QueryString"`
+	LogGroupIdentifiers   []string               `xml:"LogGroupIdentifiers>member"`
+	QueryARN              *string                `xml:"QueryARN"`
+	ScheduledQueryRoleARN *string                `xml:"ScheduledQueryRoleARN"`
+	ScheduleConfiguration *ScheduleConfiguration `xml:"ScheduleConfiguration"`
+	AggregationExpression *string                `xml:"AggregationExpression"`
+	Tags                  []*Tag                 `xml:"Tags>member"`
 }
 
 // SetAlarmStateInput is the structure of that name in the model.
@@ -400,6 +470,10 @@ type SetAlarmStateInput struct {
 	StateValue      *string
 	StateReason     *string
 	StateReasonData *string
+}
+
+// SlidingWindow is the structure of that name in the model.
+type SlidingWindow struct {
 }
 
 // StatisticSet is the structure of that name in the model.
@@ -434,6 +508,17 @@ type UntagResourceInput struct {
 
 // UntagResourceOutput is the structure of that name in the model.
 type UntagResourceOutput struct {
+}
+
+// WallClockWindow is the structure of that name in the model.
+type WallClockWindow struct {
+	Timezone *string `xml:"Timezone"`
+}
+
+// WarmUpConfiguration is the structure of that name in the model.
+type WarmUpConfiguration struct {
+	WarmUpPeriodDurationInMinutes            *int64 `xml:"WarmUpPeriodDurationInMinutes"`
+	OnlyStartEvaluatingAfterWarmUpPeriodEnds *bool  `xml:"OnlyStartEvaluatingAfterWarmUpPeriodEnds"`
 }
 
 // DeleteAlarmsResult is the answer to DeleteAlarms, which says no more than that it succeeded.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/dlm/2018-01-12/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/dlm.txt; DO NOT EDIT.
 
 package dlm
 
@@ -404,11 +404,18 @@ func (v *FastRestoreRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 			d.Count(k, len(v.AvailabilityZones), 1, 10)
+		case "AvailabilityZoneIds":
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
+			d.Count(k, len(v.AvailabilityZoneIds), 1, 10)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.AvailabilityZones != nil, n, "AvailabilityZones")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -750,10 +757,9 @@ func (v *ShareRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.TargetAccounts), 1, 2147483647)
 		case "UnshareInterval":
-			v.UnshareInterval = d.Int(k, 32)
-			d.InRange(k, v.UnshareInterval, 1, 9223372036854775807)
+			d.Refuse(k, "false", "0")
 		case "UnshareIntervalUnit":
-			v.UnshareIntervalUnit = d.Enum(k, valuesRetentionIntervalUnitValues)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -859,13 +865,7 @@ func (v *UpdateLifecyclePolicyRequest) DecodeQuery(d *query.Decoder, n *query.No
 		case "ExtendDeletion":
 			v.ExtendDeletion = d.Bool(k)
 		case "CrossRegionCopyTargets":
-			v.CrossRegionCopyTargets = []*CrossRegionCopyTarget{}
-			for _, k := range d.Items(k, "") {
-				e := new(CrossRegionCopyTarget)
-				e.DecodeQuery(d, k)
-				v.CrossRegionCopyTargets = append(v.CrossRegionCopyTargets, e)
-			}
-			d.Count(k, len(v.CrossRegionCopyTargets), 0, 3)
+			d.Refuse(k, "false", "0")
 		case "Exclusions":
 			if e := new(Exclusions); d.Given(e, k) {
 				v.Exclusions = e
@@ -891,13 +891,13 @@ var valuesGettablePolicyStateValues = []string{"ENABLED", "DISABLED", "ERROR"}
 
 var valuesIntervalUnitValues = []string{"HOURS"}
 
-var valuesLocationValues = []string{"CLOUD", "OUTPOST_LOCAL"}
+var valuesLocationValues = []string{"CLOUD", "OUTPOST_LOCAL", "LOCAL_ZONE"}
 
 var valuesPolicyLanguageValues = []string{"SIMPLIFIED", "STANDARD"}
 
 var valuesPolicyTypeValues = []string{"EBS_SNAPSHOT_MANAGEMENT", "IMAGE_MANAGEMENT", "EVENT_BASED_POLICY"}
 
-var valuesResourceLocationValues = []string{"CLOUD", "OUTPOST"}
+var valuesResourceLocationValues = []string{"CLOUD", "OUTPOST", "LOCAL_ZONE"}
 
 var valuesResourceTypeValues = []string{"VOLUME", "INSTANCE"}
 

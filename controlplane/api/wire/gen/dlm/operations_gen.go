@@ -1,4 +1,4 @@
-// Code generated from models/apis/dlm/2018-01-12/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/dlm.txt; DO NOT EDIT.
 
 package dlm
 
@@ -7,7 +7,7 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon Data Lifecycle Manager.
 var Service = &protocol.Service{
 	Name: "dlm", Signs: "dlm", Policy: "dlm", Protocols: []protocol.Protocol{protocol.RESTJSON},
-	Version: "2018-01-12", Namespace: "", Target: "", Global: false, Model: "models/apis/dlm/2018-01-12/api-2.json",
+	Version: "2018-01-12", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidRequestException",
 	Routes: []protocol.Route{

@@ -1,4 +1,4 @@
-// Code generated from models/apis/dlm/2018-01-12/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/dlm.txt; DO NOT EDIT.
 
 package dlm_test
 

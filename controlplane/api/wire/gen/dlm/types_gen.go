@@ -1,4 +1,4 @@
-// Code generated from models/apis/dlm/2018-01-12/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/dlm.txt; DO NOT EDIT.
 
 // Package dlm holds the generated types of Amazon Data Lifecycle Manager; see package gen.
 package dlm
@@ -131,10 +131,11 @@ type Exclusions struct {
 
 // FastRestoreRule is the structure of that name in the model.
 type FastRestoreRule struct {
-	Count             *int64
-	Interval          *int64
-	IntervalUnit      *string
-	AvailabilityZones []string
+	Count               *int64
+	Interval            *int64
+	IntervalUnit        *string
+	AvailabilityZones   []string
+	AvailabilityZoneIds []string
 }
 
 // GetLifecyclePoliciesRequest is the structure of that name in the model.
@@ -298,17 +299,16 @@ type UntagResourceResponse struct {
 
 // UpdateLifecyclePolicyRequest is the structure of that name in the model.
 type UpdateLifecyclePolicyRequest struct {
-	PolicyId               *string
-	ExecutionRoleArn       *string
-	State                  *string
-	Description            *string
-	PolicyDetails          *PolicyDetails
-	CreateInterval         *int64
-	RetainInterval         *int64
-	CopyTags               *bool
-	ExtendDeletion         *bool
-	CrossRegionCopyTargets []*CrossRegionCopyTarget
-	Exclusions             *Exclusions
+	PolicyId         *string
+	ExecutionRoleArn *string
+	State            *string
+	Description      *string
+	PolicyDetails    *PolicyDetails
+	CreateInterval   *int64
+	RetainInterval   *int64
+	CopyTags         *bool
+	ExtendDeletion   *bool
+	Exclusions       *Exclusions
 }
 
 // UpdateLifecyclePolicyResponse is the structure of that name in the model.

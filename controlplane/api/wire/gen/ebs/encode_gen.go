@@ -1,4 +1,4 @@
-// Code generated from models/apis/ebs/2019-11-02/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ebs.txt; DO NOT EDIT.
 
 package ebs
 

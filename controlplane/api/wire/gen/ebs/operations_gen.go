@@ -1,4 +1,4 @@
-// Code generated from models/apis/ebs/2019-11-02/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ebs.txt; DO NOT EDIT.
 
 package ebs
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon Elastic Block Store.
 var Service = &protocol.Service{
 	Name: "ebs", Signs: "ebs", Policy: "ebs", Protocols: []protocol.Protocol{protocol.RESTJSON},
-	Version: "2019-11-02", Namespace: "", Target: "", Global: false, Model: "models/apis/ebs/2019-11-02/api-2.json",
+	Version: "2019-11-02", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 	Routes: []protocol.Route{
 		{Action: "CompleteSnapshot", Method: "POST", Path: "/snapshots/completion/{snapshotId}", Status: 202, Headers: []string{"x-amz-ChangedBlocksCount", "x-amz-Checksum", "x-amz-Checksum-Algorithm", "x-amz-Checksum-Aggregation-Method"}},
 		{Action: "GetSnapshotBlock", Method: "GET", Path: "/snapshots/{snapshotId}/blocks/{blockIndex}", Status: 200},

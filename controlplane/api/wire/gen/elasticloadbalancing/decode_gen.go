@@ -1,4 +1,4 @@
-// Code generated from models/apis/elasticloadbalancingv2/2015-12-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/elasticloadbalancing.txt; DO NOT EDIT.
 
 package elasticloadbalancing
 
@@ -10,17 +10,13 @@ func (v *Action) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "Type":
-			v.Type = d.Enum(k, valuesActionTypeEnum)
+			v.Type = d.Enum(k, valuesActionTypeEnum, "jwt-validation")
 		case "TargetGroupArn":
 			v.TargetGroupArn = d.Text(k)
 		case "AuthenticateOidcConfig":
-			if e := new(AuthenticateOidcActionConfig); d.Given(e, k) {
-				v.AuthenticateOidcConfig = e
-			}
+			d.Refuse(k, "false", "0")
 		case "AuthenticateCognitoConfig":
-			if e := new(AuthenticateCognitoActionConfig); d.Given(e, k) {
-				v.AuthenticateCognitoConfig = e
-			}
+			d.Refuse(k, "false", "0")
 		case "Order":
 			v.Order = d.Int(k, 32)
 			d.InRange(k, v.Order, 1, 50000)
@@ -36,6 +32,8 @@ func (v *Action) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(ForwardActionConfig); d.Given(e, k) {
 				v.ForwardConfig = e
 			}
+		case "JwtValidationConfig":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -94,86 +92,6 @@ func (v *AddTagsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *AuthenticateCognitoActionConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "UserPoolArn":
-			v.UserPoolArn = d.Text(k)
-		case "UserPoolClientId":
-			v.UserPoolClientId = d.Text(k)
-		case "UserPoolDomain":
-			v.UserPoolDomain = d.Text(k)
-		case "SessionCookieName":
-			v.SessionCookieName = d.Text(k)
-		case "Scope":
-			v.Scope = d.Text(k)
-		case "SessionTimeout":
-			v.SessionTimeout = d.Int(k, 64)
-		case "AuthenticationRequestExtraParams":
-			v.AuthenticationRequestExtraParams = map[string]string{}
-			for name, k := range d.Entries(k, "entry", "key", "value") {
-				if e := d.Text(k); e != nil {
-					v.AuthenticationRequestExtraParams[name] = *e
-				}
-			}
-		case "OnUnauthenticatedRequest":
-			v.OnUnauthenticatedRequest = d.Enum(k, valuesAuthenticateCognitoActionConditionalBehaviorEnum)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.UserPoolArn != nil, n, "UserPoolArn")
-	d.Require(v.UserPoolClientId != nil, n, "UserPoolClientId")
-	d.Require(v.UserPoolDomain != nil, n, "UserPoolDomain")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *AuthenticateOidcActionConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Issuer":
-			v.Issuer = d.Text(k)
-		case "AuthorizationEndpoint":
-			v.AuthorizationEndpoint = d.Text(k)
-		case "TokenEndpoint":
-			v.TokenEndpoint = d.Text(k)
-		case "UserInfoEndpoint":
-			v.UserInfoEndpoint = d.Text(k)
-		case "ClientId":
-			v.ClientId = d.Text(k)
-		case "ClientSecret":
-			v.ClientSecret = d.Text(k)
-		case "SessionCookieName":
-			v.SessionCookieName = d.Text(k)
-		case "Scope":
-			v.Scope = d.Text(k)
-		case "SessionTimeout":
-			v.SessionTimeout = d.Int(k, 64)
-		case "AuthenticationRequestExtraParams":
-			v.AuthenticationRequestExtraParams = map[string]string{}
-			for name, k := range d.Entries(k, "entry", "key", "value") {
-				if e := d.Text(k); e != nil {
-					v.AuthenticationRequestExtraParams[name] = *e
-				}
-			}
-		case "OnUnauthenticatedRequest":
-			v.OnUnauthenticatedRequest = d.Enum(k, valuesAuthenticateOidcActionConditionalBehaviorEnum)
-		case "UseExistingClientSecret":
-			v.UseExistingClientSecret = d.Bool(k)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.Issuer != nil, n, "Issuer")
-	d.Require(v.AuthorizationEndpoint != nil, n, "AuthorizationEndpoint")
-	d.Require(v.TokenEndpoint != nil, n, "TokenEndpoint")
-	d.Require(v.UserInfoEndpoint != nil, n, "UserInfoEndpoint")
-	d.Require(v.ClientId != nil, n, "ClientId")
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *Certificate) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -196,7 +114,7 @@ func (v *CreateListenerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "LoadBalancerArn":
 			v.LoadBalancerArn = d.Text(k)
 		case "Protocol":
-			v.Protocol = d.Enum(k, valuesProtocolEnum)
+			v.Protocol = d.Enum(k, valuesProtocolEnum, "QUIC", "TCP_QUIC")
 		case "Port":
 			v.Port = d.Int(k, 32)
 			d.InRange(k, v.Port, 1, 65535)
@@ -288,6 +206,10 @@ func (v *CreateLoadBalancerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CustomerOwnedIpv4Pool":
 			v.CustomerOwnedIpv4Pool = d.Text(k)
 			d.Length(k, v.CustomerOwnedIpv4Pool, 0, 256)
+		case "EnablePrefixForIpv6SourceNat":
+			d.Default(k, "off")
+		case "IpamPools":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -327,6 +249,8 @@ func (v *CreateRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.Tags = append(v.Tags, e)
 			}
 			d.Count(k, len(v.Tags), 1, 2147483647)
+		case "Transforms":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -345,7 +269,7 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Name":
 			v.Name = d.Text(k)
 		case "Protocol":
-			v.Protocol = d.Enum(k, valuesProtocolEnum)
+			v.Protocol = d.Enum(k, valuesProtocolEnum, "QUIC", "TCP_QUIC")
 		case "ProtocolVersion":
 			v.ProtocolVersion = d.Text(k)
 		case "Port":
@@ -354,7 +278,7 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "VpcId":
 			v.VpcId = d.Text(k)
 		case "HealthCheckProtocol":
-			v.HealthCheckProtocol = d.Enum(k, valuesProtocolEnum)
+			v.HealthCheckProtocol = d.Enum(k, valuesProtocolEnum, "QUIC", "TCP_QUIC")
 		case "HealthCheckPort":
 			v.HealthCheckPort = d.Text(k)
 		case "HealthCheckEnabled":
@@ -390,6 +314,8 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Tags), 1, 2147483647)
 		case "IpAddressType":
 			v.IpAddressType = d.Enum(k, valuesTargetGroupIpAddressTypeEnum)
+		case "TargetControlPort":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -410,7 +336,7 @@ func (v *CreateTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CaCertificatesBundleS3Key":
 			v.CaCertificatesBundleS3Key = d.Text(k)
 		case "CaCertificatesBundleS3ObjectVersion":
-			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
+			d.Refuse(k)
 		case "Tags":
 			v.Tags = []*Tag{}
 			for _, k := range d.Items(k, "member") {
@@ -898,6 +824,8 @@ func (v *HostHeaderConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node)
 					v.Values = append(v.Values, *e)
 				}
 			}
+		case "RegexValues":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -918,6 +846,8 @@ func (v *HttpHeaderConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node)
 					v.Values = append(v.Values, *e)
 				}
 			}
+		case "RegexValues":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -949,6 +879,7 @@ func (v *ListenerAttribute) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Key":
 			v.Key = d.Text(k)
+			d.Length(k, v.Key, 0, 256)
 		case "Value":
 			v.Value = d.Text(k)
 		default:
@@ -1008,6 +939,7 @@ func (v *ModifyListenerAttributesRequest) DecodeQuery(d *query.Decoder, n *query
 		}
 	}
 	d.Require(v.ListenerArn != nil, n, "ListenerArn")
+	d.Require(len(v.Attributes) > 0, n, "Attributes")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1021,7 +953,7 @@ func (v *ModifyListenerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Port = d.Int(k, 32)
 			d.InRange(k, v.Port, 1, 65535)
 		case "Protocol":
-			v.Protocol = d.Enum(k, valuesProtocolEnum)
+			v.Protocol = d.Enum(k, valuesProtocolEnum, "QUIC", "TCP_QUIC")
 		case "SslPolicy":
 			v.SslPolicy = d.Text(k)
 		case "Certificates":
@@ -1100,6 +1032,10 @@ func (v *ModifyRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.Actions = append(v.Actions, e)
 			}
+		case "Transforms":
+			d.Refuse(k, "false", "0")
+		case "ResetTransforms":
+			v.ResetTransforms = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1137,7 +1073,7 @@ func (v *ModifyTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "TargetGroupArn":
 			v.TargetGroupArn = d.Text(k)
 		case "HealthCheckProtocol":
-			v.HealthCheckProtocol = d.Enum(k, valuesProtocolEnum)
+			v.HealthCheckProtocol = d.Enum(k, valuesProtocolEnum, "QUIC", "TCP_QUIC")
 		case "HealthCheckPort":
 			v.HealthCheckPort = d.Text(k)
 		case "HealthCheckPath":
@@ -1180,7 +1116,7 @@ func (v *ModifyTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CaCertificatesBundleS3Key":
 			v.CaCertificatesBundleS3Key = d.Text(k)
 		case "CaCertificatesBundleS3ObjectVersion":
-			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1203,6 +1139,8 @@ func (v *MutualAuthenticationAttributes) DecodeQuery(d *query.Decoder, n *query.
 			v.IgnoreClientCertificateExpiry = d.Bool(k)
 		case "TrustStoreAssociationStatus":
 			v.TrustStoreAssociationStatus = d.Enum(k, valuesTrustStoreAssociationStatusEnum)
+		case "AdvertiseTrustStoreCaNames":
+			d.Default(k, "off")
 		default:
 			d.Unknown(k)
 		}
@@ -1221,6 +1159,8 @@ func (v *PathPatternConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node
 					v.Values = append(v.Values, *e)
 				}
 			}
+		case "RegexValues":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1397,6 +1337,8 @@ func (v *RuleCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(SourceIpConditionConfig); d.Given(e, k) {
 				v.SourceIpConfig = e
 			}
+		case "RegexValues":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1502,6 +1444,8 @@ func (v *SetSubnetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "IpAddressType":
 			v.IpAddressType = d.Enum(k, valuesIpAddressType)
+		case "EnablePrefixForIpv6SourceNat":
+			d.Default(k, "off")
 		default:
 			d.Unknown(k)
 		}
@@ -1521,6 +1465,8 @@ func (v *SourceIpConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.Values = append(v.Values, *e)
 				}
 			}
+		case "IpAddressType":
+			d.Default(k, "ipv4")
 		default:
 			d.Unknown(k)
 		}
@@ -1540,6 +1486,8 @@ func (v *SubnetMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.PrivateIPv4Address = d.Text(k)
 		case "IPv6Address":
 			v.IPv6Address = d.Text(k)
+		case "SourceNatIpv6Prefix":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1576,6 +1524,8 @@ func (v *TargetDescription) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.Port, 1, 65535)
 		case "AvailabilityZone":
 			v.AvailabilityZone = d.Text(k)
+		case "QuicServerId":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1630,10 +1580,6 @@ func (v *TargetGroupTuple) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 var valuesActionTypeEnum = []string{"forward", "authenticate-oidc", "authenticate-cognito", "redirect", "fixed-response"}
-
-var valuesAuthenticateCognitoActionConditionalBehaviorEnum = []string{"deny", "allow", "authenticate"}
-
-var valuesAuthenticateOidcActionConditionalBehaviorEnum = []string{"deny", "allow", "authenticate"}
 
 var valuesDescribeTargetHealthInputIncludeEnum = []string{"AnomalyDetection", "All"}
 

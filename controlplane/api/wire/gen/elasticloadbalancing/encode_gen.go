@@ -1,4 +1,4 @@
-// Code generated from models/apis/elasticloadbalancingv2/2015-12-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/elasticloadbalancing.txt; DO NOT EDIT.
 
 package elasticloadbalancing
 
@@ -42,6 +42,11 @@ func (v *Action) AppendXML(b []byte) []byte {
 		b = v.ForwardConfig.AppendXML(b)
 		b = append(b, "</ForwardConfig>"...)
 	}
+	if v.JwtValidationConfig != nil {
+		b = append(b, "<JwtValidationConfig>"...)
+		b = v.JwtValidationConfig.AppendXML(b)
+		b = append(b, "</JwtValidationConfig>"...)
+	}
 	return b
 }
 
@@ -67,6 +72,17 @@ func (v *AddTagsOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AdministrativeOverride) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<State>", v.State)
+	b = xmlenc.String(b, "<Reason>", v.Reason)
+	b = xmlenc.String(b, "<Description>", v.Description)
 	return b
 }
 
@@ -153,6 +169,23 @@ func (v *AvailabilityZone) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</LoadBalancerAddresses>"...)
 	}
+	if v.SourceNatIpv6Prefixes != nil {
+		b = append(b, "<SourceNatIpv6Prefixes>"...)
+		for _, e := range v.SourceNatIpv6Prefixes {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</SourceNatIpv6Prefixes>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CapacityReservationStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Code>", v.Code)
+	b = xmlenc.String(b, "<Reason>", v.Reason)
 	return b
 }
 
@@ -333,6 +366,21 @@ func (v *DescribeCapacityReservationResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Time(b, "<LastModifiedTime>", v.LastModifiedTime)
+	b = xmlenc.Int(b, "<DecreaseRequestsRemaining>", v.DecreaseRequestsRemaining)
+	if v.MinimumLoadBalancerCapacity != nil {
+		b = append(b, "<MinimumLoadBalancerCapacity>"...)
+		b = v.MinimumLoadBalancerCapacity.AppendXML(b)
+		b = append(b, "</MinimumLoadBalancerCapacity>"...)
+	}
+	if v.CapacityReservationState != nil {
+		b = append(b, "<CapacityReservationState>"...)
+		for _, e := range v.CapacityReservationState {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</CapacityReservationState>"...)
+	}
 	return b
 }
 
@@ -610,6 +658,30 @@ func (v *HostHeaderConditionConfig) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Values>"...)
 	}
+	if v.RegexValues != nil {
+		b = append(b, "<RegexValues>"...)
+		for _, e := range v.RegexValues {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</RegexValues>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *HostHeaderRewriteConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Rewrites != nil {
+		b = append(b, "<Rewrites>"...)
+		for _, e := range v.Rewrites {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Rewrites>"...)
+	}
 	return b
 }
 
@@ -626,6 +698,13 @@ func (v *HttpHeaderConditionConfig) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Values>"...)
 	}
+	if v.RegexValues != nil {
+		b = append(b, "<RegexValues>"...)
+		for _, e := range v.RegexValues {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</RegexValues>"...)
+	}
 	return b
 }
 
@@ -640,6 +719,51 @@ func (v *HttpRequestMethodConditionConfig) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<member>", e)
 		}
 		b = append(b, "</Values>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *IpamPools) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Ipv4IpamPoolId>", v.Ipv4IpamPoolId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *JwtValidationActionAdditionalClaim) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Format>", v.Format)
+	b = xmlenc.String(b, "<Name>", v.Name)
+	if v.Values != nil {
+		b = append(b, "<Values>"...)
+		for _, e := range v.Values {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</Values>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *JwtValidationActionConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<JwksEndpoint>", v.JwksEndpoint)
+	b = xmlenc.String(b, "<Issuer>", v.Issuer)
+	if v.AdditionalClaims != nil {
+		b = append(b, "<AdditionalClaims>"...)
+		for _, e := range v.AdditionalClaims {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</AdditionalClaims>"...)
 	}
 	return b
 }
@@ -744,6 +868,12 @@ func (v *LoadBalancer) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<IpAddressType>", v.IpAddressType)
 	b = xmlenc.String(b, "<CustomerOwnedIpv4Pool>", v.CustomerOwnedIpv4Pool)
 	b = xmlenc.String(b, "<EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic>", v.EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic)
+	b = xmlenc.String(b, "<EnablePrefixForIpv6SourceNat>", v.EnablePrefixForIpv6SourceNat)
+	if v.IpamPools != nil {
+		b = append(b, "<IpamPools>"...)
+		b = v.IpamPools.AppendXML(b)
+		b = append(b, "</IpamPools>"...)
+	}
 	return b
 }
 
@@ -786,6 +916,15 @@ func (v *Matcher) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.String(b, "<HttpCode>", v.HttpCode)
 	b = xmlenc.String(b, "<GrpcCode>", v.GrpcCode)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *MinimumLoadBalancerCapacity) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<CapacityUnits>", v.CapacityUnits)
 	return b
 }
 
@@ -917,6 +1056,7 @@ func (v *MutualAuthenticationAttributes) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<TrustStoreArn>", v.TrustStoreArn)
 	b = xmlenc.Bool(b, "<IgnoreClientCertificateExpiry>", v.IgnoreClientCertificateExpiry)
 	b = xmlenc.String(b, "<TrustStoreAssociationStatus>", v.TrustStoreAssociationStatus)
+	b = xmlenc.String(b, "<AdvertiseTrustStoreCaNames>", v.AdvertiseTrustStoreCaNames)
 	return b
 }
 
@@ -931,6 +1071,13 @@ func (v *PathPatternConditionConfig) AppendXML(b []byte) []byte {
 			b = xmlenc.Text(b, "<member>", e)
 		}
 		b = append(b, "</Values>"...)
+	}
+	if v.RegexValues != nil {
+		b = append(b, "<RegexValues>"...)
+		for _, e := range v.RegexValues {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</RegexValues>"...)
 	}
 	return b
 }
@@ -1001,6 +1148,16 @@ func (v *RemoveTagsOutput) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *RewriteConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Regex>", v.Regex)
+	b = xmlenc.String(b, "<Replace>", v.Replace)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Rule) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1026,6 +1183,15 @@ func (v *Rule) AppendXML(b []byte) []byte {
 		b = append(b, "</Actions>"...)
 	}
 	b = xmlenc.Bool(b, "<IsDefault>", v.IsDefault)
+	if v.Transforms != nil {
+		b = append(b, "<Transforms>"...)
+		for _, e := range v.Transforms {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Transforms>"...)
+	}
 	return b
 }
 
@@ -1071,6 +1237,32 @@ func (v *RuleCondition) AppendXML(b []byte) []byte {
 		b = append(b, "<SourceIpConfig>"...)
 		b = v.SourceIpConfig.AppendXML(b)
 		b = append(b, "</SourceIpConfig>"...)
+	}
+	if v.RegexValues != nil {
+		b = append(b, "<RegexValues>"...)
+		for _, e := range v.RegexValues {
+			b = xmlenc.Text(b, "<member>", e)
+		}
+		b = append(b, "</RegexValues>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RuleTransform) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<Type>", v.Type)
+	if v.HostHeaderRewriteConfig != nil {
+		b = append(b, "<HostHeaderRewriteConfig>"...)
+		b = v.HostHeaderRewriteConfig.AppendXML(b)
+		b = append(b, "</HostHeaderRewriteConfig>"...)
+	}
+	if v.UrlRewriteConfig != nil {
+		b = append(b, "<UrlRewriteConfig>"...)
+		b = v.UrlRewriteConfig.AppendXML(b)
+		b = append(b, "</UrlRewriteConfig>"...)
 	}
 	return b
 }
@@ -1132,6 +1324,7 @@ func (v *SetSubnetsOutput) AppendXML(b []byte) []byte {
 		b = append(b, "</AvailabilityZones>"...)
 	}
 	b = xmlenc.String(b, "<IpAddressType>", v.IpAddressType)
+	b = xmlenc.String(b, "<EnablePrefixForIpv6SourceNat>", v.EnablePrefixForIpv6SourceNat)
 	return b
 }
 
@@ -1147,6 +1340,7 @@ func (v *SourceIpConditionConfig) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Values>"...)
 	}
+	b = xmlenc.String(b, "<IpAddressType>", v.IpAddressType)
 	return b
 }
 
@@ -1218,6 +1412,7 @@ func (v *TargetDescription) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<Id>", v.Id)
 	b = xmlenc.Int(b, "<Port>", v.Port)
 	b = xmlenc.String(b, "<AvailabilityZone>", v.AvailabilityZone)
+	b = xmlenc.String(b, "<QuicServerId>", v.QuicServerId)
 	return b
 }
 
@@ -1254,6 +1449,7 @@ func (v *TargetGroup) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<TargetType>", v.TargetType)
 	b = xmlenc.String(b, "<ProtocolVersion>", v.ProtocolVersion)
 	b = xmlenc.String(b, "<IpAddressType>", v.IpAddressType)
+	b = xmlenc.Int(b, "<TargetControlPort>", v.TargetControlPort)
 	return b
 }
 
@@ -1319,6 +1515,11 @@ func (v *TargetHealthDescription) AppendXML(b []byte) []byte {
 		b = v.AnomalyDetection.AppendXML(b)
 		b = append(b, "</AnomalyDetection>"...)
 	}
+	if v.AdministrativeOverride != nil {
+		b = append(b, "<AdministrativeOverride>"...)
+		b = v.AdministrativeOverride.AppendXML(b)
+		b = append(b, "</AdministrativeOverride>"...)
+	}
 	return b
 }
 
@@ -1341,5 +1542,37 @@ func (v *TrustStoreAssociation) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<ResourceArn>", v.ResourceArn)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *UrlRewriteConfig) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Rewrites != nil {
+		b = append(b, "<Rewrites>"...)
+		for _, e := range v.Rewrites {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Rewrites>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ZonalCapacityReservationState) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.State != nil {
+		b = append(b, "<State>"...)
+		b = v.State.AppendXML(b)
+		b = append(b, "</State>"...)
+	}
+	b = xmlenc.String(b, "<AvailabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Float(b, "<EffectiveCapacityUnits>", v.EffectiveCapacityUnits)
 	return b
 }

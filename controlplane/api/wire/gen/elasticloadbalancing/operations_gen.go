@@ -1,4 +1,4 @@
-// Code generated from models/apis/elasticloadbalancingv2/2015-12-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/elasticloadbalancing.txt; DO NOT EDIT.
 
 package elasticloadbalancing
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Elastic Load Balancing.
 var Service = &protocol.Service{
 	Name: "elasticloadbalancing", Signs: "elasticloadbalancing", Policy: "elasticloadbalancing", Protocols: []protocol.Protocol{protocol.AWSQuery},
-	Version: "2015-12-01", Namespace: "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/", Target: "", Global: false, Model: "models/apis/elasticloadbalancingv2/2015-12-01/api-2.json",
+	Version: "2015-12-01", Namespace: "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationError",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -47,6 +48,8 @@ var Operations = []string{
 	"GetResourcePolicy",
 	"GetTrustStoreCaCertificatesBundle",
 	"GetTrustStoreRevocationContent",
+	"ModifyCapacityReservation",
+	"ModifyIpPools",
 	"ModifyListener",
 	"ModifyListenerAttributes",
 	"ModifyLoadBalancerAttributes",
@@ -135,7 +138,7 @@ var Minimal = map[string]string{
 	"ModifyListener":                 "ListenerArn=x",
 	"DeleteListener":                 "ListenerArn=x",
 	"DescribeListenerAttributes":     "ListenerArn=x",
-	"ModifyListenerAttributes":       "ListenerArn=x",
+	"ModifyListenerAttributes":       "Attributes.member.1.Key=x&ListenerArn=x",
 	"DescribeCapacityReservation":    "LoadBalancerArn=x",
 	"DescribeListenerCertificates":   "ListenerArn=x",
 	"AddListenerCertificates":        "Certificates.member.1.CertificateArn=x&ListenerArn=x",

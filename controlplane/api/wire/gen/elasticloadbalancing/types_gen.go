@@ -1,4 +1,4 @@
-// Code generated from models/apis/elasticloadbalancingv2/2015-12-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/elasticloadbalancing.txt; DO NOT EDIT.
 
 // Package elasticloadbalancing holds the generated types of Elastic Load Balancing; see package gen.
 package elasticloadbalancing
@@ -15,6 +15,7 @@ type Action struct {
 	RedirectConfig            *RedirectActionConfig            `xml:"RedirectConfig"`
 	FixedResponseConfig       *FixedResponseActionConfig       `xml:"FixedResponseConfig"`
 	ForwardConfig             *ForwardActionConfig             `xml:"ForwardConfig"`
+	JwtValidationConfig       *JwtValidationActionConfig       `xml:"JwtValidationConfig"`
 }
 
 // AddListenerCertificatesInput is the structure of that name in the model.
@@ -36,6 +37,13 @@ type AddTagsInput struct {
 
 // AddTagsOutput is the structure of that name in the model.
 type AddTagsOutput struct {
+}
+
+// AdministrativeOverride is the structure of that name in the model.
+type AdministrativeOverride struct {
+	State       *string `xml:"State"`
+	Reason      *string `xml:"Reason"`
+	Description *string `xml:"Description"`
 }
 
 // AnomalyDetection is the structure of that name in the model.
@@ -78,6 +86,13 @@ type AvailabilityZone struct {
 	SubnetId              *string                `xml:"SubnetId"`
 	OutpostId             *string                `xml:"OutpostId"`
 	LoadBalancerAddresses []*LoadBalancerAddress `xml:"LoadBalancerAddresses>member"`
+	SourceNatIpv6Prefixes []string               `xml:"SourceNatIpv6Prefixes>member"`
+}
+
+// CapacityReservationStatus is the structure of that name in the model.
+type CapacityReservationStatus struct {
+	Code   *string `xml:"Code"`
+	Reason *string `xml:"Reason"`
 }
 
 // Certificate is the structure of that name in the model.
@@ -170,11 +185,10 @@ type CreateTargetGroupOutput struct {
 
 // CreateTrustStoreInput is the structure of that name in the model.
 type CreateTrustStoreInput struct {
-	Name                                *string
-	CaCertificatesBundleS3Bucket        *string
-	CaCertificatesBundleS3Key           *string
-	CaCertificatesBundleS3ObjectVersion *string
-	Tags                                []*Tag
+	Name                         *string
+	CaCertificatesBundleS3Bucket *string
+	CaCertificatesBundleS3Key    *string
+	Tags                         []*Tag
 }
 
 // CreateTrustStoreOutput is the structure of that name in the model.
@@ -256,7 +270,10 @@ type DescribeCapacityReservationRequest struct {
 
 // DescribeCapacityReservationResult is the structure of that name in the model.
 type DescribeCapacityReservationResult struct {
-	LastModifiedTime *time.Time `xml:"LastModifiedTime"`
+	LastModifiedTime            *time.Time                       `xml:"LastModifiedTime"`
+	DecreaseRequestsRemaining   *int64                           `xml:"DecreaseRequestsRemaining"`
+	MinimumLoadBalancerCapacity *MinimumLoadBalancerCapacity     `xml:"MinimumLoadBalancerCapacity"`
+	CapacityReservationState    []*ZonalCapacityReservationState `xml:"CapacityReservationState>member"`
 }
 
 // DescribeListenerAttributesRequest is the structure of that name in the model.
@@ -437,18 +454,44 @@ type ForwardActionConfig struct {
 
 // HostHeaderConditionConfig is the structure of that name in the model.
 type HostHeaderConditionConfig struct {
-	Values []string `xml:"Values>member"`
+	Values      []string `xml:"Values>member"`
+	RegexValues []string `xml:"RegexValues>member"`
+}
+
+// HostHeaderRewriteConfig is the structure of that name in the model.
+type HostHeaderRewriteConfig struct {
+	Rewrites []*RewriteConfig `xml:"Rewrites>member"`
 }
 
 // HttpHeaderConditionConfig is the structure of that name in the model.
 type HttpHeaderConditionConfig struct {
 	HttpHeaderName *string  `xml:"HttpHeaderName"`
 	Values         []string `xml:"Values>member"`
+	RegexValues    []string `xml:"RegexValues>member"`
 }
 
 // HttpRequestMethodConditionConfig is the structure of that name in the model.
 type HttpRequestMethodConditionConfig struct {
 	Values []string `xml:"Values>member"`
+}
+
+// IpamPools is the structure of that name in the model.
+type IpamPools struct {
+	Ipv4IpamPoolId *string `xml:"Ipv4IpamPoolId"`
+}
+
+// JwtValidationActionAdditionalClaim is the structure of that name in the model.
+type JwtValidationActionAdditionalClaim struct {
+	Format *string  `xml:"Format"`
+	Name   *string  `xml:"Name"`
+	Values []string `xml:"Values>member"`
+}
+
+// JwtValidationActionConfig is the structure of that name in the model.
+type JwtValidationActionConfig struct {
+	JwksEndpoint     *string                               `xml:"JwksEndpoint"`
+	Issuer           *string                               `xml:"Issuer"`
+	AdditionalClaims []*JwtValidationActionAdditionalClaim `xml:"AdditionalClaims>member"`
 }
 
 // Limit is the structure of that name in the model.
@@ -492,6 +535,8 @@ type LoadBalancer struct {
 	IpAddressType                                        *string             `xml:"IpAddressType"`
 	CustomerOwnedIpv4Pool                                *string             `xml:"CustomerOwnedIpv4Pool"`
 	EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic *string             `xml:"EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic"`
+	EnablePrefixForIpv6SourceNat                         *string             `xml:"EnablePrefixForIpv6SourceNat"`
+	IpamPools                                            *IpamPools          `xml:"IpamPools"`
 }
 
 // LoadBalancerAddress is the structure of that name in the model.
@@ -518,6 +563,11 @@ type LoadBalancerState struct {
 type Matcher struct {
 	HttpCode *string `xml:"HttpCode"`
 	GrpcCode *string `xml:"GrpcCode"`
+}
+
+// MinimumLoadBalancerCapacity is the structure of that name in the model.
+type MinimumLoadBalancerCapacity struct {
+	CapacityUnits *int64 `xml:"CapacityUnits"`
 }
 
 // ModifyListenerAttributesRequest is the structure of that name in the model.
@@ -561,9 +611,10 @@ type ModifyLoadBalancerAttributesOutput struct {
 
 // ModifyRuleInput is the structure of that name in the model.
 type ModifyRuleInput struct {
-	RuleArn    *string
-	Conditions []*RuleCondition
-	Actions    []*Action
+	RuleArn         *string
+	Conditions      []*RuleCondition
+	Actions         []*Action
+	ResetTransforms *bool
 }
 
 // ModifyRuleOutput is the structure of that name in the model.
@@ -603,10 +654,9 @@ type ModifyTargetGroupOutput struct {
 
 // ModifyTrustStoreInput is the structure of that name in the model.
 type ModifyTrustStoreInput struct {
-	TrustStoreArn                       *string
-	CaCertificatesBundleS3Bucket        *string
-	CaCertificatesBundleS3Key           *string
-	CaCertificatesBundleS3ObjectVersion *string
+	TrustStoreArn                *string
+	CaCertificatesBundleS3Bucket *string
+	CaCertificatesBundleS3Key    *string
 }
 
 // ModifyTrustStoreOutput is the structure of that name in the model.
@@ -620,11 +670,13 @@ type MutualAuthenticationAttributes struct {
 	TrustStoreArn                 *string `xml:"TrustStoreArn"`
 	IgnoreClientCertificateExpiry *bool   `xml:"IgnoreClientCertificateExpiry"`
 	TrustStoreAssociationStatus   *string `xml:"TrustStoreAssociationStatus"`
+	AdvertiseTrustStoreCaNames    *string `xml:"AdvertiseTrustStoreCaNames"`
 }
 
 // PathPatternConditionConfig is the structure of that name in the model.
 type PathPatternConditionConfig struct {
-	Values []string `xml:"Values>member"`
+	Values      []string `xml:"Values>member"`
+	RegexValues []string `xml:"RegexValues>member"`
 }
 
 // QueryStringConditionConfig is the structure of that name in the model.
@@ -678,6 +730,12 @@ type RemoveTagsInput struct {
 type RemoveTagsOutput struct {
 }
 
+// RewriteConfig is the structure of that name in the model.
+type RewriteConfig struct {
+	Regex   *string `xml:"Regex"`
+	Replace *string `xml:"Replace"`
+}
+
 // Rule is the structure of that name in the model.
 type Rule struct {
 	RuleArn    *string          `xml:"RuleArn"`
@@ -685,6 +743,7 @@ type Rule struct {
 	Conditions []*RuleCondition `xml:"Conditions>member"`
 	Actions    []*Action        `xml:"Actions>member"`
 	IsDefault  *bool            `xml:"IsDefault"`
+	Transforms []*RuleTransform `xml:"Transforms>member"`
 }
 
 // RuleCondition is the structure of that name in the model.
@@ -697,12 +756,20 @@ type RuleCondition struct {
 	QueryStringConfig       *QueryStringConditionConfig       `xml:"QueryStringConfig"`
 	HttpRequestMethodConfig *HttpRequestMethodConditionConfig `xml:"HttpRequestMethodConfig"`
 	SourceIpConfig          *SourceIpConditionConfig          `xml:"SourceIpConfig"`
+	RegexValues             []string                          `xml:"RegexValues>member"`
 }
 
 // RulePriorityPair is the structure of that name in the model.
 type RulePriorityPair struct {
 	RuleArn  *string
 	Priority *int64
+}
+
+// RuleTransform is the structure of that name in the model.
+type RuleTransform struct {
+	Type                    *string                  `xml:"Type"`
+	HostHeaderRewriteConfig *HostHeaderRewriteConfig `xml:"HostHeaderRewriteConfig"`
+	UrlRewriteConfig        *UrlRewriteConfig        `xml:"UrlRewriteConfig"`
 }
 
 // SetIpAddressTypeInput is the structure of that name in the model.
@@ -749,13 +816,15 @@ type SetSubnetsInput struct {
 
 // SetSubnetsOutput is the structure of that name in the model.
 type SetSubnetsOutput struct {
-	AvailabilityZones []*AvailabilityZone `xml:"AvailabilityZones>member"`
-	IpAddressType     *string             `xml:"IpAddressType"`
+	AvailabilityZones            []*AvailabilityZone `xml:"AvailabilityZones>member"`
+	IpAddressType                *string             `xml:"IpAddressType"`
+	EnablePrefixForIpv6SourceNat *string             `xml:"EnablePrefixForIpv6SourceNat"`
 }
 
 // SourceIpConditionConfig is the structure of that name in the model.
 type SourceIpConditionConfig struct {
-	Values []string `xml:"Values>member"`
+	Values        []string `xml:"Values>member"`
+	IpAddressType *string  `xml:"IpAddressType"`
 }
 
 // SslPolicy is the structure of that name in the model.
@@ -791,6 +860,7 @@ type TargetDescription struct {
 	Id               *string `xml:"Id"`
 	Port             *int64  `xml:"Port"`
 	AvailabilityZone *string `xml:"AvailabilityZone"`
+	QuicServerId     *string `xml:"QuicServerId"`
 }
 
 // TargetGroup is the structure of that name in the model.
@@ -813,6 +883,7 @@ type TargetGroup struct {
 	TargetType                 *string  `xml:"TargetType"`
 	ProtocolVersion            *string  `xml:"ProtocolVersion"`
 	IpAddressType              *string  `xml:"IpAddressType"`
+	TargetControlPort          *int64   `xml:"TargetControlPort"`
 }
 
 // TargetGroupAttribute is the structure of that name in the model.
@@ -842,10 +913,11 @@ type TargetHealth struct {
 
 // TargetHealthDescription is the structure of that name in the model.
 type TargetHealthDescription struct {
-	Target           *TargetDescription `xml:"Target"`
-	HealthCheckPort  *string            `xml:"HealthCheckPort"`
-	TargetHealth     *TargetHealth      `xml:"TargetHealth"`
-	AnomalyDetection *AnomalyDetection  `xml:"AnomalyDetection"`
+	Target                 *TargetDescription      `xml:"Target"`
+	HealthCheckPort        *string                 `xml:"HealthCheckPort"`
+	TargetHealth           *TargetHealth           `xml:"TargetHealth"`
+	AnomalyDetection       *AnomalyDetection       `xml:"AnomalyDetection"`
+	AdministrativeOverride *AdministrativeOverride `xml:"AdministrativeOverride"`
 }
 
 // TrustStore is the structure of that name in the model.
@@ -860,4 +932,16 @@ type TrustStore struct {
 // TrustStoreAssociation is the structure of that name in the model.
 type TrustStoreAssociation struct {
 	ResourceArn *string `xml:"ResourceArn"`
+}
+
+// UrlRewriteConfig is the structure of that name in the model.
+type UrlRewriteConfig struct {
+	Rewrites []*RewriteConfig `xml:"Rewrites>member"`
+}
+
+// ZonalCapacityReservationState is the structure of that name in the model.
+type ZonalCapacityReservationState struct {
+	State                  *CapacityReservationStatus `xml:"State"`
+	AvailabilityZone       *string                    `xml:"AvailabilityZone"`
+	EffectiveCapacityUnits *float64                   `xml:"EffectiveCapacityUnits"`
 }

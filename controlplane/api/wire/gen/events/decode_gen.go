@@ -1,4 +1,4 @@
-// Code generated from models/apis/eventbridge/2015-10-07/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/events.txt; DO NOT EDIT.
 
 package events
 

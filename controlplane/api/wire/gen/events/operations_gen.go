@@ -1,4 +1,4 @@
-// Code generated from models/apis/eventbridge/2015-10-07/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/events.txt; DO NOT EDIT.
 
 package events
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon EventBridge.
 var Service = &protocol.Service{
 	Name: "events", Signs: "events", Policy: "events", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2015-10-07", Namespace: "", Target: "AWSEvents", Global: false, Model: "models/apis/eventbridge/2015-10-07/api-2.json",
+	Version: "2015-10-07", Namespace: "", Target: "AWSEvents", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

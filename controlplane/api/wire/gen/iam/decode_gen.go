@@ -1,4 +1,4 @@
-// Code generated from models/apis/iam/2010-05-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/iam.txt; DO NOT EDIT.
 
 package iam
 
@@ -1940,6 +1940,8 @@ func (v *SimulateCustomPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 					v.PermissionsBoundaryPolicyInputList = append(v.PermissionsBoundaryPolicyInputList, *e)
 				}
 			}
+		case "OrderedOrganizationPolicyInputList":
+			d.Refuse(k, "false", "0")
 		case "ActionNames":
 			v.ActionNames = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -2009,6 +2011,8 @@ func (v *SimulatePrincipalPolicyRequest) DecodeQuery(d *query.Decoder, n *query.
 					v.PermissionsBoundaryPolicyInputList = append(v.PermissionsBoundaryPolicyInputList, *e)
 				}
 			}
+		case "PolicyExclusionList":
+			d.Refuse(k, "false", "0")
 		case "ActionNames":
 			v.ActionNames = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -2375,7 +2379,7 @@ func (v *UpdateAccessKeyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.AccessKeyId = d.Text(k)
 			d.Length(k, v.AccessKeyId, 16, 128)
 		case "Status":
-			v.Status = d.Enum(k, valuesstatusType)
+			v.Status = d.Enum(k, valuesstatusType, "Expired")
 		default:
 			d.Unknown(k)
 		}

@@ -1,4 +1,4 @@
-// Code generated from models/apis/iam/2010-05-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/iam.txt; DO NOT EDIT.
 
 package iam
 
@@ -1444,6 +1444,11 @@ func (v *Role) AppendXML(b []byte) []byte {
 		b = v.RoleLastUsed.AppendXML(b)
 		b = append(b, "</RoleLastUsed>"...)
 	}
+	if v.SourceRoleTemplate != nil {
+		b = append(b, "<SourceRoleTemplate>"...)
+		b = v.SourceRoleTemplate.AppendXML(b)
+		b = append(b, "</SourceRoleTemplate>"...)
+	}
 	return b
 }
 
@@ -1549,6 +1554,16 @@ func (v *SimulatePolicyResponse) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.Bool(b, "<IsTruncated>", v.IsTruncated)
 	b = xmlenc.String(b, "<Marker>", v.Marker)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SourceRoleTemplate) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<TemplateArn>", v.TemplateArn)
+	b = xmlenc.Int(b, "<TemplateMinorVersion>", v.TemplateMinorVersion)
 	return b
 }
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/iam/2010-05-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/iam.txt; DO NOT EDIT.
 
 package iam_test
 

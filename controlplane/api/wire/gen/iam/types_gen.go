@@ -1,4 +1,4 @@
-// Code generated from models/apis/iam/2010-05-08/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/iam.txt; DO NOT EDIT.
 
 // Package iam holds the generated types of AWS Identity and Access Management; see package gen.
 package iam
@@ -1194,6 +1194,7 @@ type Role struct {
 	PermissionsBoundary      *AttachedPermissionsBoundary `xml:"PermissionsBoundary"`
 	Tags                     []*Tag                       `xml:"Tags>member"`
 	RoleLastUsed             *RoleLastUsed                `xml:"RoleLastUsed"`
+	SourceRoleTemplate       *SourceRoleTemplate          `xml:"SourceRoleTemplate"`
 }
 
 // RoleDetail is the structure of that name in the model.
@@ -1266,6 +1267,12 @@ type SimulatePrincipalPolicyRequest struct {
 	ResourceHandlingOption             *string
 	MaxItems                           *int64
 	Marker                             *string
+}
+
+// SourceRoleTemplate is the structure of that name in the model.
+type SourceRoleTemplate struct {
+	TemplateArn          *string `xml:"TemplateArn"`
+	TemplateMinorVersion *int64  `xml:"TemplateMinorVersion"`
 }
 
 // Statement is the structure of that name in the model.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/ec2-instance-connect/2018-04-02/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/instanceconnect.txt; DO NOT EDIT.
 
 package instanceconnect
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes AWS EC2 Instance Connect.
 var Service = &protocol.Service{
 	Name: "instanceconnect", Signs: "ec2-instance-connect", Policy: "ec2-instance-connect", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2018-04-02", Namespace: "", Target: "AWSEC2InstanceConnectService", Global: false, Model: "models/apis/ec2-instance-connect/2018-04-02/api-2.json",
+	Version: "2018-04-02", Namespace: "", Target: "AWSEC2InstanceConnectService", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidArgsException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/kms/2014-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/kms.txt; DO NOT EDIT.
 
 package kms
 
@@ -76,6 +76,10 @@ func (v *CreateGrantRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Name, 1, 256)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "GranteeServicePrincipal":
+			d.Refuse(k)
+		case "RetiringServicePrincipal":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -160,6 +164,8 @@ func (v *DecryptRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "DryRunModifiers":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -456,6 +462,8 @@ func (v *GrantConstraints) DecodeQuery(d *query.Decoder, n *query.Node) {
 					v.EncryptionContextEquals[name] = *e
 				}
 			}
+		case "SourceArn":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -502,6 +510,8 @@ func (v *ListGrantsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "GranteePrincipal":
 			v.GranteePrincipal = d.Text(k)
 			d.Length(k, v.GranteePrincipal, 1, 256)
+		case "GranteeServicePrincipal":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -538,6 +548,8 @@ func (v *ListKeyRotationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "KeyId":
 			v.KeyId = d.Text(k)
 			d.Length(k, v.KeyId, 1, 2048)
+		case "IncludeKeyMaterial":
+			d.Default(k, "ROTATIONS_ONLY")
 		case "Limit":
 			v.Limit = d.Int(k, 32)
 			d.InRange(k, v.Limit, 1, 1000)
@@ -603,6 +615,8 @@ func (v *ListRetirableGrantsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		case "RetiringPrincipal":
 			v.RetiringPrincipal = d.Text(k)
 			d.Length(k, v.RetiringPrincipal, 1, 256)
+		case "RetiringServicePrincipal":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -675,6 +689,8 @@ func (v *ReEncryptRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.GrantTokens), 0, 10)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
+		case "DryRunModifiers":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -887,7 +903,7 @@ var valuesGrantOperation = []string{"Decrypt", "Encrypt", "GenerateDataKey", "Ge
 
 var valuesKeyEncryptionMechanism = []string{"RSAES_OAEP_SHA_256"}
 
-var valuesKeySpec = []string{"RSA_2048", "RSA_3072", "RSA_4096", "ECC_NIST_P256", "ECC_NIST_P384", "ECC_NIST_P521", "ECC_SECG_P256K1", "SYMMETRIC_DEFAULT", "HMAC_224", "HMAC_256", "HMAC_384", "HMAC_512", "SM2"}
+var valuesKeySpec = []string{"RSA_2048", "RSA_3072", "RSA_4096", "ECC_NIST_P256", "ECC_NIST_P384", "ECC_NIST_P521", "ECC_SECG_P256K1", "SYMMETRIC_DEFAULT", "HMAC_224", "HMAC_256", "HMAC_384", "HMAC_512", "SM2", "ML_DSA_44", "ML_DSA_65", "ML_DSA_87", "ECC_NIST_EDWARDS25519"}
 
 var valuesKeyUsageType = []string{"SIGN_VERIFY", "ENCRYPT_DECRYPT", "GENERATE_VERIFY_MAC", "KEY_AGREEMENT"}
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/kms/2014-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/kms.txt; DO NOT EDIT.
 
 package kms
 
@@ -97,6 +97,10 @@ func (v *DecryptResponse) AppendDocument(w *document.Writer) {
 			w.Name("CiphertextForRecipient")
 			w.Blob(v.CiphertextForRecipient)
 		}
+		if v.KeyMaterialId != nil {
+			w.Name("KeyMaterialId")
+			w.String(*v.KeyMaterialId)
+		}
 	}
 	w.EndMap()
 }
@@ -153,6 +157,10 @@ func (v *GenerateDataKeyResponse) AppendDocument(w *document.Writer) {
 			w.Name("CiphertextForRecipient")
 			w.Blob(v.CiphertextForRecipient)
 		}
+		if v.KeyMaterialId != nil {
+			w.Name("KeyMaterialId")
+			w.String(*v.KeyMaterialId)
+		}
 	}
 	w.EndMap()
 }
@@ -168,6 +176,10 @@ func (v *GenerateDataKeyWithoutPlaintextResponse) AppendDocument(w *document.Wri
 		if v.KeyId != nil {
 			w.Name("KeyId")
 			w.String(*v.KeyId)
+		}
+		if v.KeyMaterialId != nil {
+			w.Name("KeyMaterialId")
+			w.String(*v.KeyMaterialId)
 		}
 	}
 	w.EndMap()
@@ -257,6 +269,10 @@ func (v *GrantConstraints) AppendDocument(w *document.Writer) {
 			}
 			w.EndMap()
 		}
+		if v.SourceArn != nil {
+			w.Name("SourceArn")
+			w.String(*v.SourceArn)
+		}
 	}
 	w.EndMap()
 }
@@ -304,6 +320,14 @@ func (v *GrantListEntry) AppendDocument(w *document.Writer) {
 		if v.Constraints != nil {
 			w.Name("Constraints")
 			v.Constraints.AppendDocument(w)
+		}
+		if v.GranteeServicePrincipal != nil {
+			w.Name("GranteeServicePrincipal")
+			w.String(*v.GranteeServicePrincipal)
+		}
+		if v.RetiringServicePrincipal != nil {
+			w.Name("RetiringServicePrincipal")
+			w.String(*v.RetiringServicePrincipal)
 		}
 	}
 	w.EndMap()
@@ -444,6 +468,10 @@ func (v *KeyMetadata) AppendDocument(w *document.Writer) {
 		if v.XksKeyConfiguration != nil {
 			w.Name("XksKeyConfiguration")
 			v.XksKeyConfiguration.AppendDocument(w)
+		}
+		if v.CurrentKeyMaterialId != nil {
+			w.Name("CurrentKeyMaterialId")
+			w.String(*v.CurrentKeyMaterialId)
 		}
 	}
 	w.EndMap()
@@ -657,6 +685,14 @@ func (v *ReEncryptResponse) AppendDocument(w *document.Writer) {
 			w.Name("DestinationEncryptionAlgorithm")
 			w.String(*v.DestinationEncryptionAlgorithm)
 		}
+		if v.SourceKeyMaterialId != nil {
+			w.Name("SourceKeyMaterialId")
+			w.String(*v.SourceKeyMaterialId)
+		}
+		if v.DestinationKeyMaterialId != nil {
+			w.Name("DestinationKeyMaterialId")
+			w.String(*v.DestinationKeyMaterialId)
+		}
 	}
 	w.EndMap()
 }
@@ -680,6 +716,30 @@ func (v *RotationsListEntry) AppendDocument(w *document.Writer) {
 		if v.KeyId != nil {
 			w.Name("KeyId")
 			w.String(*v.KeyId)
+		}
+		if v.KeyMaterialId != nil {
+			w.Name("KeyMaterialId")
+			w.String(*v.KeyMaterialId)
+		}
+		if v.KeyMaterialDescription != nil {
+			w.Name("KeyMaterialDescription")
+			w.String(*v.KeyMaterialDescription)
+		}
+		if v.ImportState != nil {
+			w.Name("ImportState")
+			w.String(*v.ImportState)
+		}
+		if v.KeyMaterialState != nil {
+			w.Name("KeyMaterialState")
+			w.String(*v.KeyMaterialState)
+		}
+		if v.ExpirationModel != nil {
+			w.Name("ExpirationModel")
+			w.String(*v.ExpirationModel)
+		}
+		if v.ValidTo != nil {
+			w.Name("ValidTo")
+			w.Time(*v.ValidTo)
 		}
 		if v.RotationDate != nil {
 			w.Name("RotationDate")

@@ -1,4 +1,4 @@
-// Code generated from models/apis/kms/2014-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/kms.txt; DO NOT EDIT.
 
 package kms
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes AWS Key Management Service.
 var Service = &protocol.Service{
 	Name: "kms", Signs: "kms", Policy: "kms", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2014-11-01", Namespace: "", Target: "TrentService", Global: false, Model: "models/apis/kms/2014-11-01/api-2.json",
+	Version: "2014-11-01", Namespace: "", Target: "TrentService", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -38,6 +39,7 @@ var Operations = []string{
 	"GenerateDataKeyWithoutPlaintext",
 	"GenerateMac",
 	"GenerateRandom",
+	"GetKeyLastUsage",
 	"GetKeyPolicy",
 	"GetKeyRotationStatus",
 	"GetParametersForImport",

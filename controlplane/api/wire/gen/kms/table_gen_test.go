@@ -1,4 +1,4 @@
-// Code generated from models/apis/kms/2014-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/kms.txt; DO NOT EDIT.
 
 package kms_test
 

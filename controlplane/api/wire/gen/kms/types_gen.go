@@ -1,4 +1,4 @@
-// Code generated from models/apis/kms/2014-11-01/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/kms.txt; DO NOT EDIT.
 
 // Package kms holds the generated types of AWS Key Management Service; see package gen.
 package kms
@@ -85,6 +85,7 @@ type DecryptResponse struct {
 	Plaintext              []byte
 	EncryptionAlgorithm    *string
 	CiphertextForRecipient []byte
+	KeyMaterialId          *string
 }
 
 // DeleteAliasRequest is the structure of that name in the model.
@@ -158,6 +159,7 @@ type GenerateDataKeyResponse struct {
 	Plaintext              []byte
 	KeyId                  *string
 	CiphertextForRecipient []byte
+	KeyMaterialId          *string
 }
 
 // GenerateDataKeyWithoutPlaintextRequest is the structure of that name in the model.
@@ -174,6 +176,7 @@ type GenerateDataKeyWithoutPlaintextRequest struct {
 type GenerateDataKeyWithoutPlaintextResponse struct {
 	CiphertextBlob []byte
 	KeyId          *string
+	KeyMaterialId  *string
 }
 
 // GenerateRandomRequest is the structure of that name in the model.
@@ -219,19 +222,22 @@ type GetKeyRotationStatusResponse struct {
 type GrantConstraints struct {
 	EncryptionContextSubset map[string]string
 	EncryptionContextEquals map[string]string
+	SourceArn               *string
 }
 
 // GrantListEntry is the structure of that name in the model.
 type GrantListEntry struct {
-	KeyId             *string
-	GrantId           *string
-	Name              *string
-	CreationDate      *time.Time
-	GranteePrincipal  *string
-	RetiringPrincipal *string
-	IssuingAccount    *string
-	Operations        []string
-	Constraints       *GrantConstraints
+	KeyId                    *string
+	GrantId                  *string
+	Name                     *string
+	CreationDate             *time.Time
+	GranteePrincipal         *string
+	RetiringPrincipal        *string
+	IssuingAccount           *string
+	Operations               []string
+	Constraints              *GrantConstraints
+	GranteeServicePrincipal  *string
+	RetiringServicePrincipal *string
 }
 
 // KeyListEntry is the structure of that name in the model.
@@ -267,6 +273,7 @@ type KeyMetadata struct {
 	PendingDeletionWindowInDays *int64
 	MacAlgorithms               []string
 	XksKeyConfiguration         *XksKeyConfigurationType
+	CurrentKeyMaterialId        *string
 }
 
 // ListAliasesRequest is the structure of that name in the model.
@@ -402,6 +409,8 @@ type ReEncryptResponse struct {
 	KeyId                          *string
 	SourceEncryptionAlgorithm      *string
 	DestinationEncryptionAlgorithm *string
+	SourceKeyMaterialId            *string
+	DestinationKeyMaterialId       *string
 }
 
 // RecipientInfo is the structure of that name in the model.
@@ -437,9 +446,15 @@ type RotateKeyOnDemandResponse struct {
 
 // RotationsListEntry is the structure of that name in the model.
 type RotationsListEntry struct {
-	KeyId        *string
-	RotationDate *time.Time
-	RotationType *string
+	KeyId                  *string
+	KeyMaterialId          *string
+	KeyMaterialDescription *string
+	ImportState            *string
+	KeyMaterialState       *string
+	ExpirationModel        *string
+	ValidTo                *time.Time
+	RotationDate           *time.Time
+	RotationType           *string
 }
 
 // ScheduleKeyDeletionRequest is the structure of that name in the model.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/logs.txt; DO NOT EDIT.
 
 package logs
 
@@ -25,6 +25,8 @@ func (v *CreateLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Tags), 1, 50)
 		case "logGroupClass":
 			v.LogGroupClass = d.Enum(k, valuesLogGroupClass)
+		case "deletionProtectionEnabled":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -144,13 +146,7 @@ func (v *DescribeLogGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "accountIdentifiers":
-			v.AccountIdentifiers = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.AccountIdentifiers = append(v.AccountIdentifiers, *e)
-				}
-			}
-			d.Count(k, len(v.AccountIdentifiers), 0, 20)
+			d.Refuse(k)
 		case "logGroupNamePrefix":
 			v.LogGroupNamePrefix = d.Text(k)
 			d.Length(k, v.LogGroupNamePrefix, 1, 512)
@@ -166,7 +162,9 @@ func (v *DescribeLogGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		case "includeLinkedAccounts":
 			v.IncludeLinkedAccounts = d.Bool(k)
 		case "logGroupClass":
-			v.LogGroupClass = d.Enum(k, valuesLogGroupClass)
+			d.Default(k, "STANDARD")
+		case "logGroupIdentifiers":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -257,6 +255,33 @@ func (v *DescribeSubscriptionFiltersRequest) DecodeQuery(d *query.Decoder, n *qu
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Entity) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "keyAttributes":
+			v.KeyAttributes = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.KeyAttributes[name] = *e
+				}
+			}
+			d.Count(k, len(v.KeyAttributes), 2, 4)
+		case "attributes":
+			v.Attributes = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.Attributes[name] = *e
+				}
+			}
+			d.Count(k, len(v.Attributes), 0, 10)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *FilterLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -293,6 +318,8 @@ func (v *FilterLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "limit":
 			v.Limit = d.Int(k, 32)
 			d.InRange(k, v.Limit, 1, 10000)
+		case "startFromHead":
+			d.Default(k, "true")
 		case "interleaved":
 			v.Interleaved = d.Bool(k)
 		case "unmask":
@@ -430,6 +457,10 @@ func (v *PutLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "sequenceToken":
 			v.SequenceToken = d.Text(k)
 			d.Length(k, v.SequenceToken, 1, 2147483647)
+		case "entity":
+			if e := new(Entity); d.Given(e, k) {
+				v.Entity = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -461,6 +492,12 @@ func (v *PutMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.MetricTransformations = append(v.MetricTransformations, e)
 			}
 			d.Count(k, len(v.MetricTransformations), 1, 1)
+		case "applyOnTransformedLogs":
+			d.Refuse(k, "false", "0")
+		case "fieldSelectionCriteria":
+			d.Refuse(k)
+		case "emitSystemFieldDimensions":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -511,6 +548,12 @@ func (v *PutSubscriptionFilterRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.Length(k, v.RoleArn, 1, 2147483647)
 		case "distribution":
 			v.Distribution = d.Enum(k, valuesDistribution)
+		case "applyOnTransformedLogs":
+			d.Refuse(k, "false", "0")
+		case "fieldSelectionCriteria":
+			d.Refuse(k)
+		case "emitSystemFields":
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -595,7 +638,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 var valuesDistribution = []string{"Random", "ByLogStream"}
 
-var valuesLogGroupClass = []string{"STANDARD", "INFREQUENT_ACCESS"}
+var valuesLogGroupClass = []string{"STANDARD", "INFREQUENT_ACCESS", "DELIVERY"}
 
 var valuesOrderBy = []string{"LogStreamName", "LastEventTime"}
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/logs.txt; DO NOT EDIT.
 
 package logs
 
@@ -239,6 +239,14 @@ func (v *LogGroup) AppendDocument(w *document.Writer) {
 			w.Name("logGroupArn")
 			w.String(*v.LogGroupArn)
 		}
+		if v.DeletionProtectionEnabled != nil {
+			w.Name("deletionProtectionEnabled")
+			w.Bool(*v.DeletionProtectionEnabled)
+		}
+		if v.BearerTokenAuthenticationEnabled != nil {
+			w.Name("bearerTokenAuthenticationEnabled")
+			w.Bool(*v.BearerTokenAuthenticationEnabled)
+		}
 	}
 	w.EndMap()
 }
@@ -310,6 +318,22 @@ func (v *MetricFilter) AppendDocument(w *document.Writer) {
 		if v.LogGroupName != nil {
 			w.Name("logGroupName")
 			w.String(*v.LogGroupName)
+		}
+		if v.ApplyOnTransformedLogs != nil {
+			w.Name("applyOnTransformedLogs")
+			w.Bool(*v.ApplyOnTransformedLogs)
+		}
+		if v.FieldSelectionCriteria != nil {
+			w.Name("fieldSelectionCriteria")
+			w.String(*v.FieldSelectionCriteria)
+		}
+		if v.EmitSystemFieldDimensions != nil {
+			w.Name("emitSystemFieldDimensions")
+			w.List()
+			for _, e := range v.EmitSystemFieldDimensions {
+				w.String(e)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -411,6 +435,22 @@ func (v *PutLogEventsResponse) AppendDocument(w *document.Writer) {
 			w.Name("rejectedLogEventsInfo")
 			v.RejectedLogEventsInfo.AppendDocument(w)
 		}
+		if v.RejectedEntityInfo != nil {
+			w.Name("rejectedEntityInfo")
+			v.RejectedEntityInfo.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *RejectedEntityInfo) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ErrorType != nil {
+			w.Name("errorType")
+			w.String(*v.ErrorType)
+		}
 	}
 	w.EndMap()
 }
@@ -479,9 +519,25 @@ func (v *SubscriptionFilter) AppendDocument(w *document.Writer) {
 			w.Name("distribution")
 			w.String(*v.Distribution)
 		}
+		if v.ApplyOnTransformedLogs != nil {
+			w.Name("applyOnTransformedLogs")
+			w.Bool(*v.ApplyOnTransformedLogs)
+		}
 		if v.CreationTime != nil {
 			w.Name("creationTime")
 			w.Int(*v.CreationTime)
+		}
+		if v.FieldSelectionCriteria != nil {
+			w.Name("fieldSelectionCriteria")
+			w.String(*v.FieldSelectionCriteria)
+		}
+		if v.EmitSystemFields != nil {
+			w.Name("emitSystemFields")
+			w.List()
+			for _, e := range v.EmitSystemFields {
+				w.String(e)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()

@@ -1,4 +1,4 @@
-// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/logs.txt; DO NOT EDIT.
 
 package logs_test
 

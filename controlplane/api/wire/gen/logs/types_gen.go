@@ -1,4 +1,4 @@
-// Code generated from models/apis/logs/2014-03-28/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/logs.txt; DO NOT EDIT.
 
 // Package logs holds the generated types of Amazon CloudWatch Logs; see package gen.
 package logs
@@ -47,13 +47,11 @@ type DeleteSubscriptionFilterRequest struct {
 
 // DescribeLogGroupsRequest is the structure of that name in the model.
 type DescribeLogGroupsRequest struct {
-	AccountIdentifiers    []string
 	LogGroupNamePrefix    *string
 	LogGroupNamePattern   *string
 	NextToken             *string
 	Limit                 *int64
 	IncludeLinkedAccounts *bool
-	LogGroupClass         *string
 }
 
 // DescribeLogGroupsResponse is the structure of that name in the model.
@@ -107,6 +105,12 @@ type DescribeSubscriptionFiltersRequest struct {
 type DescribeSubscriptionFiltersResponse struct {
 	SubscriptionFilters []*SubscriptionFilter
 	NextToken           *string
+}
+
+// Entity is the structure of that name in the model.
+type Entity struct {
+	KeyAttributes map[string]string
+	Attributes    map[string]string
 }
 
 // FilterLogEventsRequest is the structure of that name in the model.
@@ -178,17 +182,19 @@ type ListTagsForResourceResponse struct {
 
 // LogGroup is the structure of that name in the model.
 type LogGroup struct {
-	LogGroupName         *string
-	CreationTime         *int64
-	RetentionInDays      *int64
-	MetricFilterCount    *int64
-	Arn                  *string
-	StoredBytes          *int64
-	KmsKeyId             *string
-	DataProtectionStatus *string
-	InheritedProperties  []string
-	LogGroupClass        *string
-	LogGroupArn          *string
+	LogGroupName                     *string
+	CreationTime                     *int64
+	RetentionInDays                  *int64
+	MetricFilterCount                *int64
+	Arn                              *string
+	StoredBytes                      *int64
+	KmsKeyId                         *string
+	DataProtectionStatus             *string
+	InheritedProperties              []string
+	LogGroupClass                    *string
+	LogGroupArn                      *string
+	DeletionProtectionEnabled        *bool
+	BearerTokenAuthenticationEnabled *bool
 }
 
 // LogStream is the structure of that name in the model.
@@ -205,11 +211,14 @@ type LogStream struct {
 
 // MetricFilter is the structure of that name in the model.
 type MetricFilter struct {
-	FilterName            *string
-	FilterPattern         *string
-	MetricTransformations []*MetricTransformation
-	CreationTime          *int64
-	LogGroupName          *string
+	FilterName                *string
+	FilterPattern             *string
+	MetricTransformations     []*MetricTransformation
+	CreationTime              *int64
+	LogGroupName              *string
+	ApplyOnTransformedLogs    *bool
+	FieldSelectionCriteria    *string
+	EmitSystemFieldDimensions []string
 }
 
 // MetricFilterMatchRecord is the structure of that name in the model.
@@ -242,12 +251,14 @@ type PutLogEventsRequest struct {
 	LogStreamName *string
 	LogEvents     []*InputLogEvent
 	SequenceToken *string
+	Entity        *Entity
 }
 
 // PutLogEventsResponse is the structure of that name in the model.
 type PutLogEventsResponse struct {
 	NextSequenceToken     *string
 	RejectedLogEventsInfo *RejectedLogEventsInfo
+	RejectedEntityInfo    *RejectedEntityInfo
 }
 
 // PutMetricFilterRequest is the structure of that name in the model.
@@ -274,6 +285,11 @@ type PutSubscriptionFilterRequest struct {
 	Distribution   *string
 }
 
+// RejectedEntityInfo is the structure of that name in the model.
+type RejectedEntityInfo struct {
+	ErrorType *string
+}
+
 // RejectedLogEventsInfo is the structure of that name in the model.
 type RejectedLogEventsInfo struct {
 	TooNewLogEventStartIndex *int64
@@ -289,13 +305,16 @@ type SearchedLogStream struct {
 
 // SubscriptionFilter is the structure of that name in the model.
 type SubscriptionFilter struct {
-	FilterName     *string
-	LogGroupName   *string
-	FilterPattern  *string
-	DestinationArn *string
-	RoleArn        *string
-	Distribution   *string
-	CreationTime   *int64
+	FilterName             *string
+	LogGroupName           *string
+	FilterPattern          *string
+	DestinationArn         *string
+	RoleArn                *string
+	Distribution           *string
+	ApplyOnTransformedLogs *bool
+	CreationTime           *int64
+	FieldSelectionCriteria *string
+	EmitSystemFields       []string
 }
 
 // TagResourceRequest is the structure of that name in the model.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/rbin.txt; DO NOT EDIT.
 
 package rbin
 
@@ -37,6 +37,8 @@ func (v *CreateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			if e := new(LockConfiguration); d.Given(e, k) {
 				v.LockConfiguration = e
 			}
+		case "ExcludeResourceTags":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -95,6 +97,8 @@ func (v *ListRulesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceTags), 0, 50)
 		case "LockState":
 			v.LockState = d.Enum(k, valuesLockState)
+		case "ExcludeResourceTags":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -308,6 +312,8 @@ func (v *UpdateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.ResourceTags = append(v.ResourceTags, e)
 			}
 			d.Count(k, len(v.ResourceTags), 0, 50)
+		case "ExcludeResourceTags":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}

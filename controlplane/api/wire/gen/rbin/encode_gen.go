@@ -1,4 +1,4 @@
-// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/rbin.txt; DO NOT EDIT.
 
 package rbin
 
@@ -55,6 +55,14 @@ func (v *CreateRuleResponse) AppendDocument(w *document.Writer) {
 		if v.RuleArn != nil {
 			w.Name("RuleArn")
 			w.String(*v.RuleArn)
+		}
+		if v.ExcludeResourceTags != nil {
+			w.Name("ExcludeResourceTags")
+			w.List()
+			for _, e := range v.ExcludeResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -113,6 +121,14 @@ func (v *GetRuleResponse) AppendDocument(w *document.Writer) {
 		if v.RuleArn != nil {
 			w.Name("RuleArn")
 			w.String(*v.RuleArn)
+		}
+		if v.ExcludeResourceTags != nil {
+			w.Name("ExcludeResourceTags")
+			w.List()
+			for _, e := range v.ExcludeResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -209,6 +225,14 @@ func (v *LockRuleResponse) AppendDocument(w *document.Writer) {
 		if v.RuleArn != nil {
 			w.Name("RuleArn")
 			w.String(*v.RuleArn)
+		}
+		if v.ExcludeResourceTags != nil {
+			w.Name("ExcludeResourceTags")
+			w.List()
+			for _, e := range v.ExcludeResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -360,6 +384,14 @@ func (v *UnlockRuleResponse) AppendDocument(w *document.Writer) {
 			w.Name("RuleArn")
 			w.String(*v.RuleArn)
 		}
+		if v.ExcludeResourceTags != nil {
+			w.Name("ExcludeResourceTags")
+			w.List()
+			for _, e := range v.ExcludeResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
 	}
 	w.EndMap()
 }
@@ -413,6 +445,14 @@ func (v *UpdateRuleResponse) AppendDocument(w *document.Writer) {
 		if v.RuleArn != nil {
 			w.Name("RuleArn")
 			w.String(*v.RuleArn)
+		}
+		if v.ExcludeResourceTags != nil {
+			w.Name("ExcludeResourceTags")
+			w.List()
+			for _, e := range v.ExcludeResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()

@@ -1,4 +1,4 @@
-// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/rbin.txt; DO NOT EDIT.
 
 package rbin
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon Recycle Bin.
 var Service = &protocol.Service{
 	Name: "rbin", Signs: "rbin", Policy: "rbin", Protocols: []protocol.Protocol{protocol.RESTJSON},
-	Version: "2021-06-15", Namespace: "", Target: "", Global: false, Model: "models/apis/rbin/2021-06-15/api-2.json",
+	Version: "2021-06-15", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 	Routes: []protocol.Route{
 		{Action: "CreateRule", Method: "POST", Path: "/rules", Status: 201},
 		{Action: "DeleteRule", Method: "DELETE", Path: "/rules/{identifier}", Status: 204},

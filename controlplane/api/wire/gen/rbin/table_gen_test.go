@@ -1,4 +1,4 @@
-// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/rbin.txt; DO NOT EDIT.
 
 package rbin_test
 

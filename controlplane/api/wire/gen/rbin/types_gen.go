@@ -1,4 +1,4 @@
-// Code generated from models/apis/rbin/2021-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/rbin.txt; DO NOT EDIT.
 
 // Package rbin holds the generated types of Amazon Recycle Bin; see package gen.
 package rbin
@@ -17,16 +17,17 @@ type CreateRuleRequest struct {
 
 // CreateRuleResponse is the structure of that name in the model.
 type CreateRuleResponse struct {
-	Identifier        *string
-	RetentionPeriod   *RetentionPeriod
-	Description       *string
-	Tags              []*Tag
-	ResourceType      *string
-	ResourceTags      []*ResourceTag
-	Status            *string
-	LockConfiguration *LockConfiguration
-	LockState         *string
-	RuleArn           *string
+	Identifier          *string
+	RetentionPeriod     *RetentionPeriod
+	Description         *string
+	Tags                []*Tag
+	ResourceType        *string
+	ResourceTags        []*ResourceTag
+	Status              *string
+	LockConfiguration   *LockConfiguration
+	LockState           *string
+	RuleArn             *string
+	ExcludeResourceTags []*ResourceTag
 }
 
 // DeleteRuleRequest is the structure of that name in the model.
@@ -45,16 +46,17 @@ type GetRuleRequest struct {
 
 // GetRuleResponse is the structure of that name in the model.
 type GetRuleResponse struct {
-	Identifier        *string
-	Description       *string
-	ResourceType      *string
-	RetentionPeriod   *RetentionPeriod
-	ResourceTags      []*ResourceTag
-	Status            *string
-	LockConfiguration *LockConfiguration
-	LockState         *string
-	LockEndTime       *time.Time
-	RuleArn           *string
+	Identifier          *string
+	Description         *string
+	ResourceType        *string
+	RetentionPeriod     *RetentionPeriod
+	ResourceTags        []*ResourceTag
+	Status              *string
+	LockConfiguration   *LockConfiguration
+	LockState           *string
+	LockEndTime         *time.Time
+	RuleArn             *string
+	ExcludeResourceTags []*ResourceTag
 }
 
 // ListRulesRequest is the structure of that name in the model.
@@ -95,15 +97,16 @@ type LockRuleRequest struct {
 
 // LockRuleResponse is the structure of that name in the model.
 type LockRuleResponse struct {
-	Identifier        *string
-	Description       *string
-	ResourceType      *string
-	RetentionPeriod   *RetentionPeriod
-	ResourceTags      []*ResourceTag
-	Status            *string
-	LockConfiguration *LockConfiguration
-	LockState         *string
-	RuleArn           *string
+	Identifier          *string
+	Description         *string
+	ResourceType        *string
+	RetentionPeriod     *RetentionPeriod
+	ResourceTags        []*ResourceTag
+	Status              *string
+	LockConfiguration   *LockConfiguration
+	LockState           *string
+	RuleArn             *string
+	ExcludeResourceTags []*ResourceTag
 }
 
 // ResourceTag is the structure of that name in the model.
@@ -156,16 +159,17 @@ type UnlockRuleRequest struct {
 
 // UnlockRuleResponse is the structure of that name in the model.
 type UnlockRuleResponse struct {
-	Identifier        *string
-	Description       *string
-	ResourceType      *string
-	RetentionPeriod   *RetentionPeriod
-	ResourceTags      []*ResourceTag
-	Status            *string
-	LockConfiguration *LockConfiguration
-	LockState         *string
-	LockEndTime       *time.Time
-	RuleArn           *string
+	Identifier          *string
+	Description         *string
+	ResourceType        *string
+	RetentionPeriod     *RetentionPeriod
+	ResourceTags        []*ResourceTag
+	Status              *string
+	LockConfiguration   *LockConfiguration
+	LockState           *string
+	LockEndTime         *time.Time
+	RuleArn             *string
+	ExcludeResourceTags []*ResourceTag
 }
 
 // UntagResourceRequest is the structure of that name in the model.
@@ -189,15 +193,16 @@ type UpdateRuleRequest struct {
 
 // UpdateRuleResponse is the structure of that name in the model.
 type UpdateRuleResponse struct {
-	Identifier      *string
-	RetentionPeriod *RetentionPeriod
-	Description     *string
-	ResourceType    *string
-	ResourceTags    []*ResourceTag
-	Status          *string
-	LockState       *string
-	LockEndTime     *time.Time
-	RuleArn         *string
+	Identifier          *string
+	RetentionPeriod     *RetentionPeriod
+	Description         *string
+	ResourceType        *string
+	ResourceTags        []*ResourceTag
+	Status              *string
+	LockState           *string
+	LockEndTime         *time.Time
+	RuleArn             *string
+	ExcludeResourceTags []*ResourceTag
 }
 
 // Values of LockState.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 package servicequotas
 
@@ -100,7 +100,7 @@ func (v *ListRequestedServiceQuotaChangeHistoryByQuotaRequest) DecodeQuery(d *qu
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 100)
 		case "QuotaRequestedAtLevel":
-			v.QuotaRequestedAtLevel = d.Enum(k, valuesAppliedLevelEnum)
+			d.Default(k, "ACCOUNT", "ALL")
 		default:
 			d.Unknown(k)
 		}
@@ -126,7 +126,7 @@ func (v *ListRequestedServiceQuotaChangeHistoryRequest) DecodeQuery(d *query.Dec
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 100)
 		case "QuotaRequestedAtLevel":
-			v.QuotaRequestedAtLevel = d.Enum(k, valuesAppliedLevelEnum)
+			d.Default(k, "ACCOUNT", "ALL")
 		default:
 			d.Unknown(k)
 		}
@@ -206,6 +206,8 @@ func (v *RequestServiceQuotaIncreaseRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.DesiredValue = d.Float(k)
 		case "ContextId":
 			v.ContextId = d.Text(k)
+		case "SupportCaseAllowed":
+			v.SupportCaseAllowed = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}

@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 package servicequotas
 
@@ -223,6 +223,10 @@ func (v *QuotaContextInfo) AppendDocument(w *document.Writer) {
 			w.Name("ContextId")
 			w.String(*v.ContextId)
 		}
+		if v.AdjustableAtLevel != nil {
+			w.Name("AdjustableAtLevel")
+			w.String(*v.AdjustableAtLevel)
+		}
 	}
 	w.EndMap()
 }
@@ -262,6 +266,10 @@ func (v *RequestedServiceQuotaChange) AppendDocument(w *document.Writer) {
 		if v.Id != nil {
 			w.Name("Id")
 			w.String(*v.Id)
+		}
+		if v.RequestType != nil {
+			w.Name("RequestType")
+			w.String(*v.RequestType)
 		}
 		if v.CaseId != nil {
 			w.Name("CaseId")
@@ -402,6 +410,10 @@ func (v *ServiceQuota) AppendDocument(w *document.Writer) {
 		if v.QuotaContext != nil {
 			w.Name("QuotaContext")
 			v.QuotaContext.AppendDocument(w)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
 		}
 	}
 	w.EndMap()

@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 package servicequotas
 
@@ -7,17 +7,21 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Service Quotas.
 var Service = &protocol.Service{
 	Name: "servicequotas", Signs: "servicequotas", Policy: "servicequotas", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2019-06-24", Namespace: "", Target: "ServiceQuotasV20190624", Global: false, Model: "models/apis/service-quotas/2019-06-24/api-2.json",
+	Version: "2019-06-24", Namespace: "", Target: "ServiceQuotasV20190624", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "IllegalArgumentException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AssociateServiceQuotaTemplate",
+	"CreateSupportCase",
 	"DeleteServiceQuotaIncreaseRequestFromTemplate",
 	"DisassociateServiceQuotaTemplate",
 	"GetAWSDefaultServiceQuota",
 	"GetAssociationForServiceQuotaTemplate",
+	"GetAutoManagementConfiguration",
+	"GetQuotaUtilizationReport",
 	"GetRequestedServiceQuotaChange",
 	"GetServiceQuota",
 	"GetServiceQuotaIncreaseRequestFromTemplate",
@@ -30,8 +34,12 @@ var Operations = []string{
 	"ListTagsForResource",
 	"PutServiceQuotaIncreaseRequestIntoTemplate",
 	"RequestServiceQuotaIncrease",
+	"StartAutoManagement",
+	"StartQuotaUtilizationReport",
+	"StopAutoManagement",
 	"TagResource",
 	"UntagResource",
+	"UpdateAutoManagement",
 }
 
 // Generated are the actions whose types this package holds.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 package servicequotas_test
 

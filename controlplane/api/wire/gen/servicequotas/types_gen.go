@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 // Package servicequotas holds the generated types of Service Quotas; see package gen.
 package servicequotas
@@ -59,12 +59,11 @@ type ListAWSDefaultServiceQuotasResponse struct {
 
 // ListRequestedServiceQuotaChangeHistoryByQuotaRequest is the structure of that name in the model.
 type ListRequestedServiceQuotaChangeHistoryByQuotaRequest struct {
-	ServiceCode           *string
-	QuotaCode             *string
-	Status                *string
-	NextToken             *string
-	MaxResults            *int64
-	QuotaRequestedAtLevel *string
+	ServiceCode *string
+	QuotaCode   *string
+	Status      *string
+	NextToken   *string
+	MaxResults  *int64
 }
 
 // ListRequestedServiceQuotaChangeHistoryByQuotaResponse is the structure of that name in the model.
@@ -75,11 +74,10 @@ type ListRequestedServiceQuotaChangeHistoryByQuotaResponse struct {
 
 // ListRequestedServiceQuotaChangeHistoryRequest is the structure of that name in the model.
 type ListRequestedServiceQuotaChangeHistoryRequest struct {
-	ServiceCode           *string
-	Status                *string
-	NextToken             *string
-	MaxResults            *int64
-	QuotaRequestedAtLevel *string
+	ServiceCode *string
+	Status      *string
+	NextToken   *string
+	MaxResults  *int64
 }
 
 // ListRequestedServiceQuotaChangeHistoryResponse is the structure of that name in the model.
@@ -135,9 +133,10 @@ type MetricInfo struct {
 
 // QuotaContextInfo is the structure of that name in the model.
 type QuotaContextInfo struct {
-	ContextScope     *string
-	ContextScopeType *string
-	ContextId        *string
+	ContextScope      *string
+	ContextScopeType  *string
+	ContextId         *string
+	AdjustableAtLevel *string
 }
 
 // QuotaPeriod is the structure of that name in the model.
@@ -148,10 +147,11 @@ type QuotaPeriod struct {
 
 // RequestServiceQuotaIncreaseRequest is the structure of that name in the model.
 type RequestServiceQuotaIncreaseRequest struct {
-	ServiceCode  *string
-	QuotaCode    *string
-	DesiredValue *float64
-	ContextId    *string
+	ServiceCode        *string
+	QuotaCode          *string
+	DesiredValue       *float64
+	ContextId          *string
+	SupportCaseAllowed *bool
 }
 
 // RequestServiceQuotaIncreaseResponse is the structure of that name in the model.
@@ -162,6 +162,7 @@ type RequestServiceQuotaIncreaseResponse struct {
 // RequestedServiceQuotaChange is the structure of that name in the model.
 type RequestedServiceQuotaChange struct {
 	Id                    *string
+	RequestType           *string
 	CaseId                *string
 	ServiceCode           *string
 	ServiceName           *string
@@ -201,6 +202,7 @@ type ServiceQuota struct {
 	ErrorReason         *ErrorReason
 	QuotaAppliedAtLevel *string
 	QuotaContext        *QuotaContextInfo
+	Description         *string
 }
 
 // Tag is the structure of that name in the model.

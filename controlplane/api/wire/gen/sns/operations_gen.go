@@ -1,4 +1,4 @@
-// Code generated from models/apis/sns/2010-03-31/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sns.txt; DO NOT EDIT.
 
 package sns
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon Simple Notification Service.
 var Service = &protocol.Service{
 	Name: "sns", Signs: "sns", Policy: "sns", Protocols: []protocol.Protocol{protocol.AWSQuery},
-	Version: "2010-03-31", Namespace: "http://sns.amazonaws.com/doc/2010-03-31/", Target: "", Global: false, Model: "models/apis/sns/2010-03-31/api-2.json",
+	Version: "2010-03-31", Namespace: "http://sns.amazonaws.com/doc/2010-03-31/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidParameter",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/sns/2010-03-31/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sns.txt; DO NOT EDIT.
 
 package sns_test
 

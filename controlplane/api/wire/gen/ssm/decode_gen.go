@@ -1,4 +1,4 @@
-// Code generated from models/apis/ssm/2014-11-06/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ssm.txt; DO NOT EDIT.
 
 package ssm
 
@@ -405,7 +405,7 @@ var valuesParameterType = []string{"String", "StringList", "SecureString"}
 
 var valuesParametersFilterKey = []string{"Name", "Type", "KeyId"}
 
-var valuesResourceTypeForTagging = []string{"Document", "ManagedInstance", "MaintenanceWindow", "Parameter", "PatchBaseline", "OpsItem", "OpsMetadata", "Automation", "Association"}
+var valuesResourceTypeForTagging = []string{"Document", "ManagedInstance", "MaintenanceWindow", "Parameter", "PatchBaseline", "OpsItem", "OpsMetadata", "Automation", "Association", "CloudConnector"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsToResourceRequest) AsksDryRun() (asked, has bool) { return false, false }

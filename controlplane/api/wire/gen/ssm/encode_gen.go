@@ -1,4 +1,4 @@
-// Code generated from models/apis/ssm/2014-11-06/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ssm.txt; DO NOT EDIT.
 
 package ssm
 

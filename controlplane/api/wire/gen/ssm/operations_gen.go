@@ -1,4 +1,4 @@
-// Code generated from models/apis/ssm/2014-11-06/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/ssm.txt; DO NOT EDIT.
 
 package ssm
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes Amazon Simple Systems Manager (SSM).
 var Service = &protocol.Service{
 	Name: "ssm", Signs: "ssm", Policy: "ssm", Protocols: []protocol.Protocol{protocol.JSON11},
-	Version: "2014-11-06", Namespace: "", Target: "AmazonSSM", Global: false, Model: "models/apis/ssm/2014-11-06/api-2.json",
+	Version: "2014-11-06", Namespace: "", Target: "AmazonSSM", Global: false,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -20,6 +21,7 @@ var Operations = []string{
 	"CreateActivation",
 	"CreateAssociation",
 	"CreateAssociationBatch",
+	"CreateCloudConnector",
 	"CreateDocument",
 	"CreateMaintenanceWindow",
 	"CreateOpsItem",
@@ -28,6 +30,7 @@ var Operations = []string{
 	"CreateResourceDataSync",
 	"DeleteActivation",
 	"DeleteAssociation",
+	"DeleteCloudConnector",
 	"DeleteDocument",
 	"DeleteInventory",
 	"DeleteMaintenanceWindow",
@@ -76,13 +79,16 @@ var Operations = []string{
 	"DescribePatchProperties",
 	"DescribeSessions",
 	"DisassociateOpsItemRelatedItem",
+	"GetAccessToken",
 	"GetAutomationExecution",
 	"GetCalendarState",
+	"GetCloudConnector",
 	"GetCommandInvocation",
 	"GetConnectionStatus",
 	"GetDefaultPatchBaseline",
 	"GetDeployablePatchSnapshotForInstance",
 	"GetDocument",
+	"GetExecutionPreview",
 	"GetInventory",
 	"GetInventorySchema",
 	"GetMaintenanceWindow",
@@ -104,6 +110,7 @@ var Operations = []string{
 	"LabelParameterVersion",
 	"ListAssociationVersions",
 	"ListAssociations",
+	"ListCloudConnectors",
 	"ListCommandInvocations",
 	"ListCommands",
 	"ListComplianceItems",
@@ -112,6 +119,8 @@ var Operations = []string{
 	"ListDocumentVersions",
 	"ListDocuments",
 	"ListInventoryEntries",
+	"ListNodes",
+	"ListNodesSummary",
 	"ListOpsItemEvents",
 	"ListOpsItemRelatedItems",
 	"ListOpsMetadata",
@@ -132,15 +141,18 @@ var Operations = []string{
 	"ResumeSession",
 	"SendAutomationSignal",
 	"SendCommand",
+	"StartAccessRequest",
 	"StartAssociationsOnce",
 	"StartAutomationExecution",
 	"StartChangeRequestExecution",
+	"StartExecutionPreview",
 	"StartSession",
 	"StopAutomationExecution",
 	"TerminateSession",
 	"UnlabelParameterVersion",
 	"UpdateAssociation",
 	"UpdateAssociationStatus",
+	"UpdateCloudConnector",
 	"UpdateDocument",
 	"UpdateDocumentDefaultVersion",
 	"UpdateDocumentMetadata",
@@ -153,6 +165,7 @@ var Operations = []string{
 	"UpdatePatchBaseline",
 	"UpdateResourceDataSync",
 	"UpdateServiceSetting",
+	"ValidateCloudConnector",
 }
 
 // Generated are the actions whose types this package holds.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/sts/2011-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sts.txt; DO NOT EDIT.
 
 package sts
 
@@ -37,13 +37,7 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Tags), 0, 50)
 		case "TransitiveTagKeys":
-			v.TransitiveTagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.TransitiveTagKeys = append(v.TransitiveTagKeys, *e)
-				}
-			}
-			d.Count(k, len(v.TransitiveTagKeys), 0, 50)
+			d.Refuse(k)
 		case "ExternalId":
 			v.ExternalId = d.Text(k)
 			d.Length(k, v.ExternalId, 2, 1224)
@@ -63,7 +57,9 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				e.DecodeQuery(d, k)
 				v.ProvidedContexts = append(v.ProvidedContexts, e)
 			}
-			d.Count(k, len(v.ProvidedContexts), 0, 5)
+			d.Count(k, len(v.ProvidedContexts), 1, 5)
+		case "MinimumSessionTokenSize":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -102,6 +98,8 @@ func (v *AssumeRoleWithWebIdentityRequest) DecodeQuery(d *query.Decoder, n *quer
 		case "DurationSeconds":
 			v.DurationSeconds = d.Int(k, 32)
 			d.InRange(k, v.DurationSeconds, 900, 43200)
+		case "MinimumSessionTokenSize":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -181,6 +179,8 @@ func (v *GetFederationTokenRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 				v.Tags = append(v.Tags, e)
 			}
 			d.Count(k, len(v.Tags), 0, 50)
+		case "MinimumSessionTokenSize":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -202,6 +202,8 @@ func (v *GetSessionTokenRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "TokenCode":
 			v.TokenCode = d.Text(k)
 			d.Length(k, v.TokenCode, 6, 6)
+		case "MinimumSessionTokenSize":
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}

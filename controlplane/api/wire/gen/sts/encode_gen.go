@@ -1,4 +1,4 @@
-// Code generated from models/apis/sts/2011-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sts.txt; DO NOT EDIT.
 
 package sts
 
@@ -21,6 +21,8 @@ func (v *AssumeRoleResponse) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.Int(b, "<PackedPolicySize>", v.PackedPolicySize)
 	b = xmlenc.String(b, "<SourceIdentity>", v.SourceIdentity)
+	b = xmlenc.Int(b, "<SessionTokenUtilization>", v.SessionTokenUtilization)
+	b = xmlenc.Int(b, "<SessionTokenSize>", v.SessionTokenSize)
 	return b
 }
 
@@ -44,6 +46,8 @@ func (v *AssumeRoleWithWebIdentityResponse) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<Provider>", v.Provider)
 	b = xmlenc.String(b, "<Audience>", v.Audience)
 	b = xmlenc.String(b, "<SourceIdentity>", v.SourceIdentity)
+	b = xmlenc.Int(b, "<SessionTokenUtilization>", v.SessionTokenUtilization)
+	b = xmlenc.Int(b, "<SessionTokenSize>", v.SessionTokenSize)
 	return b
 }
 
@@ -124,6 +128,8 @@ func (v *GetFederationTokenResponse) AppendXML(b []byte) []byte {
 		b = append(b, "</FederatedUser>"...)
 	}
 	b = xmlenc.Int(b, "<PackedPolicySize>", v.PackedPolicySize)
+	b = xmlenc.Int(b, "<SessionTokenUtilization>", v.SessionTokenUtilization)
+	b = xmlenc.Int(b, "<SessionTokenSize>", v.SessionTokenSize)
 	return b
 }
 
@@ -137,5 +143,7 @@ func (v *GetSessionTokenResponse) AppendXML(b []byte) []byte {
 		b = v.Credentials.AppendXML(b)
 		b = append(b, "</Credentials>"...)
 	}
+	b = xmlenc.Int(b, "<SessionTokenUtilization>", v.SessionTokenUtilization)
+	b = xmlenc.Int(b, "<SessionTokenSize>", v.SessionTokenSize)
 	return b
 }

@@ -1,4 +1,4 @@
-// Code generated from models/apis/sts/2011-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sts.txt; DO NOT EDIT.
 
 package sts
 
@@ -7,8 +7,9 @@ import "github.com/micacloud/mica/controlplane/api/wire/protocol"
 // Service describes AWS Security Token Service.
 var Service = &protocol.Service{
 	Name: "sts", Signs: "sts", Policy: "sts", Protocols: []protocol.Protocol{protocol.AWSQuery},
-	Version: "2011-06-15", Namespace: "https://sts.amazonaws.com/doc/2011-06-15/", Target: "", Global: true, Model: "models/apis/sts/2011-06-15/api-2.json",
+	Version: "2011-06-15", Namespace: "https://sts.amazonaws.com/doc/2011-06-15/", Target: "", Global: true,
 	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationError",
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -16,11 +17,14 @@ var Operations = []string{
 	"AssumeRole",
 	"AssumeRoleWithSAML",
 	"AssumeRoleWithWebIdentity",
+	"AssumeRoot",
 	"DecodeAuthorizationMessage",
 	"GetAccessKeyInfo",
 	"GetCallerIdentity",
+	"GetDelegatedAccessToken",
 	"GetFederationToken",
 	"GetSessionToken",
+	"GetWebIdentityToken",
 }
 
 // Generated are the actions whose types this package holds.

@@ -1,4 +1,4 @@
-// Code generated from models/apis/sts/2011-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sts.txt; DO NOT EDIT.
 
 package sts_test
 

@@ -1,4 +1,4 @@
-// Code generated from models/apis/sts/2011-06-15/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/sts.txt; DO NOT EDIT.
 
 // Package sts holds the generated types of AWS Security Token Service; see package gen.
 package sts
@@ -7,26 +7,27 @@ import "time"
 
 // AssumeRoleRequest is the structure of that name in the model.
 type AssumeRoleRequest struct {
-	RoleArn           *string
-	RoleSessionName   *string
-	PolicyArns        []*PolicyDescriptorType
-	Policy            *string
-	DurationSeconds   *int64
-	Tags              []*Tag
-	TransitiveTagKeys []string
-	ExternalId        *string
-	SerialNumber      *string
-	TokenCode         *string
-	SourceIdentity    *string
-	ProvidedContexts  []*ProvidedContext
+	RoleArn          *string
+	RoleSessionName  *string
+	PolicyArns       []*PolicyDescriptorType
+	Policy           *string
+	DurationSeconds  *int64
+	Tags             []*Tag
+	ExternalId       *string
+	SerialNumber     *string
+	TokenCode        *string
+	SourceIdentity   *string
+	ProvidedContexts []*ProvidedContext
 }
 
 // AssumeRoleResponse is the structure of that name in the model.
 type AssumeRoleResponse struct {
-	Credentials      *Credentials     `xml:"Credentials"`
-	AssumedRoleUser  *AssumedRoleUser `xml:"AssumedRoleUser"`
-	PackedPolicySize *int64           `xml:"PackedPolicySize"`
-	SourceIdentity   *string          `xml:"SourceIdentity"`
+	Credentials             *Credentials     `xml:"Credentials"`
+	AssumedRoleUser         *AssumedRoleUser `xml:"AssumedRoleUser"`
+	PackedPolicySize        *int64           `xml:"PackedPolicySize"`
+	SourceIdentity          *string          `xml:"SourceIdentity"`
+	SessionTokenUtilization *int64           `xml:"SessionTokenUtilization"`
+	SessionTokenSize        *int64           `xml:"SessionTokenSize"`
 }
 
 // AssumeRoleWithWebIdentityRequest is the structure of that name in the model.
@@ -49,6 +50,8 @@ type AssumeRoleWithWebIdentityResponse struct {
 	Provider                    *string          `xml:"Provider"`
 	Audience                    *string          `xml:"Audience"`
 	SourceIdentity              *string          `xml:"SourceIdentity"`
+	SessionTokenUtilization     *int64           `xml:"SessionTokenUtilization"`
+	SessionTokenSize            *int64           `xml:"SessionTokenSize"`
 }
 
 // AssumedRoleUser is the structure of that name in the model.
@@ -113,9 +116,11 @@ type GetFederationTokenRequest struct {
 
 // GetFederationTokenResponse is the structure of that name in the model.
 type GetFederationTokenResponse struct {
-	Credentials      *Credentials   `xml:"Credentials"`
-	FederatedUser    *FederatedUser `xml:"FederatedUser"`
-	PackedPolicySize *int64         `xml:"PackedPolicySize"`
+	Credentials             *Credentials   `xml:"Credentials"`
+	FederatedUser           *FederatedUser `xml:"FederatedUser"`
+	PackedPolicySize        *int64         `xml:"PackedPolicySize"`
+	SessionTokenUtilization *int64         `xml:"SessionTokenUtilization"`
+	SessionTokenSize        *int64         `xml:"SessionTokenSize"`
 }
 
 // GetSessionTokenRequest is the structure of that name in the model.
@@ -127,7 +132,9 @@ type GetSessionTokenRequest struct {
 
 // GetSessionTokenResponse is the structure of that name in the model.
 type GetSessionTokenResponse struct {
-	Credentials *Credentials `xml:"Credentials"`
+	Credentials             *Credentials `xml:"Credentials"`
+	SessionTokenUtilization *int64       `xml:"SessionTokenUtilization"`
+	SessionTokenSize        *int64       `xml:"SessionTokenSize"`
 }
 
 // PolicyDescriptorType is the structure of that name in the model.

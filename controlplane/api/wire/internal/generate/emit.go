@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
 )
 
 // openEnums are the enumerations that an operator may extend, or of which the model lacks
@@ -29,6 +31,7 @@ var maybeEmpty = []string{
 type generator struct {
 	*model
 	service *service
+	list    lists.List
 	actions []string
 	inputs  map[string]bool // structures reachable from a request
 	outputs map[string]bool // structures reachable from an answer
@@ -45,29 +48,31 @@ func newGenerator(m *model, actions []string) (*generator, error) {
 			return nil, fmt.Errorf("the model has no action %s", a)
 		}
 		g.roots[op.Input.Shape] = true
-		g.reach(op.Input.Shape, g.inputs)
+		g.reach(op.Input.Shape, g.inputs, true)
 		if op.Output != nil {
-			g.reach(op.Output.Shape, g.outputs)
+			g.reach(op.Output.Shape, g.outputs, false)
 		}
 	}
 	return g, nil
 }
 
-// reach marks the structures that name's values can hold.
-func (g *generator) reach(name string, seen map[string]bool) {
+// reach marks the structures that name's values can hold. In a request, it leaves out those below refused members.
+func (g *generator) reach(name string, seen map[string]bool, request bool) {
 	s := g.Shapes[name]
 	switch s.Type {
 	case "list":
-		g.reach(s.Member.Shape, seen)
+		g.reach(s.Member.Shape, seen, request)
 	case "map":
-		g.reach(s.Value.Shape, seen)
+		g.reach(s.Value.Shape, seen, request)
 	case "structure":
 		if seen[name] {
 			return
 		}
 		seen[name] = true
 		for _, m := range s.Members {
-			g.reach(m.Shape, seen)
+			if !request || !m.dropped {
+				g.reach(m.Shape, seen, request)
+			}
 		}
 	}
 }
@@ -119,7 +124,7 @@ func (g *generator) types() error {
 	enums := map[string]bool{}
 	for _, name := range sorted(all) {
 		fmt.Fprintf(&body, "\n// %s is the structure of that name in the model.\ntype %s struct {\n", name, name)
-		for _, m := range g.Shapes[name].Members {
+		for _, m := range g.fields(name) {
 			fmt.Fprintf(&body, "\t%s %s%s\n", field(m.Name), g.goType(m.Shape), g.tag(name, m))
 			g.noteEnum(m.Shape, enums)
 		}

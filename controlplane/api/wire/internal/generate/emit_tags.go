@@ -8,7 +8,7 @@ var tagMembers = []string{"Tags", "TagsList", "TagSpecifications"}
 
 // tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
 func (g *generator) tagAccessors(request string) {
-	for _, m := range g.Shapes[request].Members {
+	for _, m := range g.decoded(request) {
 		f, s := field(m.Name), g.Shapes[m.Shape]
 		if !slices.Contains(tagMembers, f) && f != "TagKeys" {
 			continue

@@ -3,7 +3,7 @@ package main
 // encoders emits how answers are written: as XML, as documents, or both.
 func (g *generator) encoders() error {
 	g.imports()
-	if !g.inXML() || len(g.service.more) > 0 {
+	if !g.inXML() || len(g.more()) > 0 {
 		g.documents()
 	}
 	if !g.inXML() {
@@ -31,7 +31,7 @@ func (g *generator) encoders() error {
 // their keys.
 func (g *generator) imports() {
 	var own []string
-	if !g.inXML() || len(g.service.more) > 0 {
+	if !g.inXML() || len(g.more()) > 0 {
 		own = append(own, module+"/controlplane/api/wire/document")
 	}
 	if g.inXML() {

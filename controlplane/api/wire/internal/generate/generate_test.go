@@ -7,17 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
 )
 
 // What is committed is what the generator writes.
 func TestCommittedCodeIsCurrent(t *testing.T) {
-	if _, err := moduleDir(); err != nil {
-		testkit.Skip(t, "needs the module with the published API models: "+err.Error())
-	}
 	const committed = "../../gen"
 	out := t.TempDir()
-	if err := run(filepath.Join(committed, "actions.txt"), filepath.Join(committed, "..", "wiretest", "later.json"), out); err != nil {
+	if err := run(filepath.Join(committed, "actions.txt"), out); err != nil {
 		t.Fatal(err)
 	}
 	services, err := readActions(filepath.Join(committed, "actions.txt"))
@@ -28,7 +25,7 @@ func TestCommittedCodeIsCurrent(t *testing.T) {
 		folder := s.dir()
 		want := generated(t, filepath.Join(out, folder))
 		have := generated(t, filepath.Join(committed, folder))
-		if len(want) != 5 {
+		if len(want) < 5 {
 			t.Errorf("%s: %d files", folder, len(want))
 		}
 		for name, text := range want {
@@ -75,7 +72,7 @@ func TestReadActions(t *testing.T) {
 		}
 		got, err := readActions(file)
 		switch {
-		case says == "" && (err != nil || len(got) != 2 || strings.Join(got[0].actions, " ") != "A C" || strings.Join(got[1].actions, " ") != "B" || got[1].model != "models/apis/sts/2/api-2.json"):
+		case says == "" && (err != nil || len(got) != 2 || strings.Join(got[0].actions, " ") != "A C" || strings.Join(got[1].actions, " ") != "B"):
 			t.Errorf("%q: %v, %v", text, got, err)
 		case says != "" && (err == nil || !strings.Contains(err.Error(), says)):
 			t.Errorf("%q: %v", text, err)
@@ -107,17 +104,45 @@ func TestNames(t *testing.T) {
 		member       member
 		query, inXML string
 	}{
-		{member{"VpcId", ref{Shape: "S"}}, "VpcId", "VpcId"},
-		{member{"VpcId", ref{Shape: "S", LocationName: "vpcId"}}, "VpcId", "vpcId"},
-		{member{"A", ref{Shape: "S", LocationName: "aSet", QueryName: "A"}}, "A", "aSet"},
-		{member{"A", ref{Shape: "Named"}}, "Own", "own"},
+		{member{Name: "VpcId", ref: ref{Shape: "S"}}, "VpcId", "VpcId"},
+		{member{Name: "VpcId", ref: ref{Shape: "S", LocationName: "vpcId"}}, "VpcId", "vpcId"},
+		{member{Name: "A", ref: ref{Shape: "S", LocationName: "aSet", QueryName: "A"}}, "A", "aSet"},
+		{member{Name: "A", ref: ref{Shape: "Named"}}, "Own", "own"},
 	} {
 		if q, x := m.queryName(c.member), m.answerName(c.member); q != c.query || x != c.inXML {
 			t.Errorf("%+v is %s in requests and %s in answers", c.member, q, x)
 		}
 	}
 	m.Metadata.Protocol = "query"
-	if q := m.queryName(member{"Arn", ref{Shape: "S", LocationName: "arn"}}); q != "arn" {
+	if q := m.queryName(member{Name: "Arn", ref: ref{Shape: "S", LocationName: "arn"}}); q != "arn" {
 		t.Errorf("AWS Query keeps the case of names, not %s", q)
+	}
+}
+
+// A rule that does not fit the model stops the generator.
+func TestRulesMustFitTheModel(t *testing.T) {
+	for text, says := range map[string]string{
+		"refuse AssumeRoleRequest.Policy,ExternalId": "",
+		"refuse AssumeRoleRequest.Colour":            "no member AssumeRoleRequest.Colour",
+		"ignore Colour.Red # a hint":                 "no member Colour.Red",
+		"ignore AssumeRoleRequest.Policy":            "says why",
+		"refuse AssumeRoleRequest.RoleArn":           "requires",
+		"refuse AssumeRoleRequest.Policy,Policy":     "already has a class",
+		"default AssumeRoleRequest.Policy":           "not a rule",
+		"allow AssumeRoleRequest.Policy":             "not a rule",
+		"without arnType red":                        "no enumeration",
+		"rename Tag Credentials":                     "must not have",
+	} {
+		m, err := load("sts")
+		if err != nil {
+			t.Fatal(err)
+		}
+		list, err := lists.Parse("list", text)
+		if err == nil {
+			err = m.apply(list)
+		}
+		if (err == nil) != (says == "") || err != nil && !strings.Contains(err.Error(), says) {
+			t.Errorf("%s: got %v, want %q", text, err, says)
+		}
 	}
 }

@@ -1,31 +1,25 @@
-// Command generate writes the Go types of AWS actions from Amazon's published API
-// models: api-2.json in the module github.com/aws/aws-sdk-go, which the go command
-// downloads and verifies. Only names, types, bounds and enumerations are taken;
-// the models' documentation lives in other files, which are not read.
+// Command generate writes the Go types of AWS actions from Amazon's API models (package models) and
+// the hand-written lists of package members. It takes only names, types, bounds and enumerations from the models.
 package main
 
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"go/format"
 	"io/fs"
 	"log"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-)
 
-// source is the module that carries the models, and the one place where its
-// version is written.
-const source = "github.com/aws/aws-sdk-go@v1.55.8"
+	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
+)
 
 // module is the path of the module that is written into.
 const module = "github.com/micacloud/mica"
@@ -33,9 +27,6 @@ const module = "github.com/micacloud/mica"
 // service is what the file of actions says of a service.
 type service struct {
 	name    string
-	model   string   // its path within the module
-	target  string   // what clients name it by in the protocols below; empty is the model's own
-	more    []string // protocols that clients speak besides the model's, as in protocols
 	actions []string
 }
 
@@ -51,20 +42,15 @@ func main() {
 	log.SetFlags(0)
 	log.SetPrefix("generate: ")
 	actions := flag.String("actions", "actions.txt", "`file` with the services and their actions")
-	later := flag.String("later", "", "`file` with members that came after the model")
 	out := flag.String("out", ".", "`folder` of the generated packages")
 	flag.Parse()
-	if err := run(*actions, *later, *out); err != nil {
+	if err := run(*actions, *out); err != nil {
 		log.Fatal(err)
 	}
 }
 
-func run(actionsFile, laterFile, out string) error {
+func run(actionsFile, out string) error {
 	wanted, err := readActions(actionsFile)
-	if err != nil {
-		return err
-	}
-	dir, err := moduleDir()
 	if err != nil {
 		return err
 	}
@@ -73,26 +59,36 @@ func run(actionsFile, laterFile, out string) error {
 		return err
 	}
 	for _, s := range wanted {
-		m, err := load(filepath.Join(dir, s.model))
+		m, err := load(s.name)
 		if err != nil {
 			return err
 		}
-		if laterFile != "" {
-			if err := m.addLater(laterFile, s.name); err != nil {
-				return err
-			}
+		list, err := lists.Read(s.name)
+		if err != nil {
+			return err
+		}
+		if err := m.apply(list); err != nil {
+			return err
 		}
 		g, err := newGenerator(m, s.actions)
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
-		g.service, g.named = s, named
+		g.service, g.named, g.list = s, named, list
 		if err := g.write(filepath.Join(out, s.dir()), path.Join("/controlplane/api/wire/gen", s.dir())); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
 	}
-	return nil
+	return writeGo(filepath.Join(out, "restxml_gen.go"), fmt.Appendf(nil, restXMLFile, models.RESTXML()))
 }
+
+const restXMLFile = `// Code generated from gen/models; DO NOT EDIT.
+
+package gen
+
+// RESTXML has the signing names of the AWS services that speak REST-XML.
+var RESTXML = %#v
+`
 
 // write writes the files of one package.
 func (g *generator) write(folder, importPath string) error {
@@ -112,7 +108,7 @@ func (g *generator) write(folder, importPath string) error {
 		if strings.HasSuffix(name, "_test.go") {
 			clause += "_test"
 		}
-		g.printf("// Code generated from %s of %s; DO NOT EDIT.\n\n", g.service.model, source)
+		g.printf("// Code generated from gen/models and gen/members/%s.txt; DO NOT EDIT.\n\n", g.service.name)
 		if name == "types_gen.go" && g.service.name != "ec2" {
 			g.printf("// Package %s holds the generated types of %s; see package gen.\n", pkg, g.Metadata.FullName)
 		}
@@ -128,8 +124,7 @@ func (g *generator) write(folder, importPath string) error {
 }
 
 // readActions returns the services with their actions in the order of the file. It has a
-// line "service NAME MODEL" for each service, and below it "NAME Action" for each action. Where
-// clients speak more protocols than the model says, "TARGET PROTOCOL..." is at the line's end.
+// line "service NAME MODEL" for each service, and below it "NAME Action" for each action.
 func readActions(file string) (out []*service, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -139,11 +134,8 @@ func readActions(file string) (out []*service, err error) {
 	for line := range strings.Lines(string(text)) {
 		line, _, _ = strings.Cut(line, "#")
 		f := strings.Fields(line)
-		if len(f) >= 3 && f[0] == "service" && byName[f[1]] == nil {
-			s := &service{name: f[1], model: path.Join("models/apis", f[2], "api-2.json")}
-			if len(f) > 4 {
-				s.target, s.more = f[3], f[4:]
-			}
+		if len(f) == 3 && f[0] == "service" && byName[f[1]] == nil {
+			s := &service{name: f[1]}
 			byName[s.name], out = s, append(out, s)
 			continue
 		}
@@ -178,25 +170,6 @@ func namedIn(root string) (map[string]bool, error) {
 		return err
 	})
 	return named, err
-}
-
-// moduleDir asks the go command for the folder of source.
-func moduleDir() (string, error) {
-	cmd := exec.Command("go", "mod", "download", "-json", source)
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	text, err := cmd.Output()
-	var answer struct{ Dir, Error string }
-	if jsonErr := json.Unmarshal(text, &answer); err == nil {
-		err = jsonErr
-	}
-	if answer.Error != "" {
-		err = errors.New(answer.Error)
-	}
-	if err != nil {
-		return "", fmt.Errorf("download %s: %w\n%s", source, err, stderr.Bytes())
-	}
-	return answer.Dir, nil
 }
 
 // writeGo formats and writes, unless the file has that content already: an

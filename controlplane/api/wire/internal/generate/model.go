@@ -5,22 +5,25 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"os"
+	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 )
 
-// model is what is read of an api-2.json.
+// model is what is read of a service-2.json.
 type model struct {
 	Metadata struct {
-		APIVersion     string `json:"apiVersion"`
-		EndpointPrefix string `json:"endpointPrefix"`
-		GlobalEndpoint string `json:"globalEndpoint"`
-		JSONVersion    string `json:"jsonVersion"`
-		Protocol       string `json:"protocol"`
-		SigningName    string `json:"signingName"`
-		TargetPrefix   string `json:"targetPrefix"`
-		XMLNamespace   string `json:"xmlNamespace"`
-		FullName       string `json:"serviceFullName"`
+		APIVersion     string   `json:"apiVersion"`
+		EndpointPrefix string   `json:"endpointPrefix"`
+		GlobalEndpoint string   `json:"globalEndpoint"`
+		JSONVersion    string   `json:"jsonVersion"`
+		Protocol       string   `json:"protocol"`
+		Protocols      []string `json:"protocols"`
+		SigningName    string   `json:"signingName"`
+		TargetPrefix   string   `json:"targetPrefix"`
+		XMLNamespace   string   `json:"xmlNamespace"`
+		FullName       string   `json:"serviceFullName"`
 	} `json:"metadata"`
 	Operations map[string]*operation `json:"operations"`
 	Shapes     map[string]*shape     `json:"shapes"`
@@ -66,6 +69,8 @@ type shape struct {
 	Error        struct {
 		Code string `json:"code"`
 	} `json:"error"`
+
+	refused []string // values of Enum that requests may not have
 }
 
 // members keeps the model's order.
@@ -74,6 +79,10 @@ type members []member
 type member struct {
 	Name string
 	ref
+
+	unbounded bool     // the decoder does not check its bounds
+	dropped   bool     // the decoder checks it and does not keep it
+	defaults  []string // the values that a dropped member may have; none means false, zero or empty
 }
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -96,61 +105,38 @@ func (m *members) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-func load(file string) (*model, error) {
-	text, err := os.ReadFile(file)
+func load(service string) (*model, error) {
+	text, err := models.Read(service)
 	if err != nil {
 		return nil, err
 	}
 	var m model
 	if err := json.Unmarshal(text, &m); err != nil {
-		return nil, fmt.Errorf("%s: %w", file, err)
+		return nil, fmt.Errorf("the model of %s: %w", service, err)
+	}
+	if slices.Contains(m.Metadata.Protocols, "query") {
+		m.Metadata.Protocol = "query" // it comes first, because its error codes are the handlers'
 	}
 	m.complete()
 	return &m, nil
 }
 
-// addLater adds what a service got after its model was published, from a file with members by
-// structure, as a model has them. A name that is not in the model is a new structure, or another shape
-// if it says its type; one such as DeregisterImageResult is what that action now answers. A Request and a Result
-// of an action that the model lacks are a new action. Names are EC2's unless they begin with another service's, as in rbin:ResourceType.
-func (m *model) addLater(file, service string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	var later map[string]json.RawMessage
-	if err := json.Unmarshal(text, &later); err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	for name, text := range later {
-		if !strings.Contains(name, ":") {
-			name = "ec2:" + name
-		}
-		name, ours := strings.CutPrefix(name, service+":")
-		if !ours {
-			continue
-		}
-		var whole shape
-		if json.Unmarshal(text, &whole) == nil && whole.Type != "" {
-			m.Shapes[name] = &whole
-			continue
-		}
-		var more members
-		if err := json.Unmarshal(text, &more); err != nil {
-			return fmt.Errorf("%s: %s: %w", file, name, err)
-		}
-		if m.Shapes[name] == nil {
-			m.Shapes[name] = &shape{Type: "structure"}
-		}
-		m.Shapes[name].Members = append(m.Shapes[name].Members, more...)
-		if action, ok := strings.CutSuffix(name, "Result"); ok && m.Operations[action] == nil && later[strings.TrimPrefix(service+":", "ec2:")+action+"Request"] != nil {
-			m.Operations[action] = &operation{Input: &ref{Shape: action + "Request"}}
-		}
-		if op := m.Operations[strings.TrimSuffix(name, "Result")]; op != nil && op.Output == nil {
-			op.Output = &ref{Shape: name}
+// more returns the protocols that clients speak besides the first one, as package protocol names them.
+func (m *model) more() (out []string) {
+	for _, p := range slices.Backward(m.Metadata.Protocols) {
+		if p != m.Metadata.Protocol {
+			out = append(out, m.protocolName(p))
 		}
 	}
-	return nil
+	return out
+}
+
+// protocolName returns package protocol's name for a protocol of the model.
+func (m *model) protocolName(p string) string {
+	if p == "json" {
+		p += m.Metadata.JSONVersion
+	}
+	return protocols[p]
 }
 
 // isEC2 reports whether the service speaks EC2 Query.

@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"maps"
+	"slices"
 
 	"github.com/micacloud/mica/internal/apierr"
 )
@@ -27,9 +28,6 @@ var inDocuments = map[string]apierr.Error{
 	"MissingAction":              {Code: "UnknownOperationException", Status: 400},
 	"InvalidAction":              {Code: "UnknownOperationException", Status: 400},
 	"UnsupportedOperation":       {Code: "UnsupportedOperationException", Status: 400},
-	"UnknownParameter":           {Code: "ValidationException", Status: 400},
-	"MissingParameter":           {Code: "ValidationException", Status: 400},
-	"InvalidParameterValue":      {Code: "ValidationException", Status: 400},
 	"DryRunOperation":            {Code: "DryRunOperationException", Status: 400},
 	"Unavailable":                {Code: "ServiceUnavailableException", Status: 503},
 	"ServiceUnavailable":         {Code: "ServiceUnavailableException", Status: 503},
@@ -43,17 +41,17 @@ func inREST() map[string]apierr.Error {
 	return out
 }
 
-// Refusal returns an error with the service's own code. The front's errors and those of
-// decoding are EC2's; handlers use their service's own, which stay as they are.
+// violations are EC2's codes for a request that violates the model, or that has a member which Mica refuses.
+var violations = []string{"UnknownParameter", "MissingParameter", "InvalidParameterValue", "InvalidQueryParameter", "Unsupported"}
+
+// Refusal returns an error with the service's own code. The errors of the front and of decoding have
+// EC2's codes. Handlers use their service's own codes, which stay as they are.
 func (s *Service) Refusal(e *apierr.Error) *apierr.Error {
-	own, ok := refusals[s.Protocols[0]][e.Code]
-	if !ok {
-		return e
-	}
 	out := *e
-	out.Code, out.Status = own.Code, own.Status
-	if s.Invalid != "" && own.Code == "ValidationException" {
-		out.Code = s.Invalid
+	if own, ok := refusals[s.Protocols[0]][e.Code]; ok {
+		out.Code, out.Status = own.Code, own.Status
+	} else if s.Invalid != "" && slices.Contains(violations, e.Code) && s.Classes[e.Code] == "" {
+		out.Code = s.Invalid // a code in Classes is one that the service's model has too
 	}
 	return &out
 }

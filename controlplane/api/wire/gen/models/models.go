@@ -1,0 +1,42 @@
+// Package models holds Amazon's API models of the services that Mica has, without their documentation. The generator
+// and tests read them; the mica binary does not contain them. update.py copies them from the botocore release
+// that source.txt pins.
+package models
+
+import (
+	"compress/gzip"
+	"embed"
+	"fmt"
+	"io"
+	"strings"
+)
+
+//go:embed *.json.gz
+var files embed.FS
+
+//go:embed source.txt
+var source string
+
+// Read returns the service-2.json of a service, by the name that actions.txt gives the service.
+func Read(service string) ([]byte, error) {
+	f, err := files.Open(service + ".json.gz")
+	if err != nil {
+		return nil, fmt.Errorf("%s has no model; run make update-models: %w", service, err)
+	}
+	defer f.Close()
+	z, err := gzip.NewReader(f)
+	if err != nil {
+		return nil, fmt.Errorf("read the model of %s: %w", service, err)
+	}
+	return io.ReadAll(z)
+}
+
+// RESTXML returns the signing names of all AWS services that speak REST-XML.
+func RESTXML() []string {
+	for line := range strings.Lines(source) {
+		if names, ok := strings.CutPrefix(line, "rest-xml "); ok {
+			return strings.Fields(names)
+		}
+	}
+	return nil
+}
