@@ -166,12 +166,19 @@ func (c *exchange) receive() ([]byte, error) {
 	return c.s.readBody(c.w, c.r, c.body)
 }
 
+// abandonBody closes the connection after the answer if the body is large. Otherwise net/http would wait for the rest of it.
+func (c *exchange) abandonBody() {
+	if c.r.ContentLength < 0 || c.r.ContentLength > trusted {
+		c.w.Header().Set("Connection", "close")
+	}
+}
+
 // admit reads the request, checks who sent it, finds the service that it is for, and
 // throttles.
 func (c *exchange) admit(ctx context.Context) error {
 	// This comes before the signature is checked, because S3 has other rules for signatures.
 	if signs := c.claimedService(); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
-		c.w.Header().Set("Connection", "close") // the body is not read
+		c.abandonBody()
 		return protocol.ErrAbsent(signs)
 	}
 	if c.r.Method != http.MethodGet && c.r.Method != http.MethodPost && !slices.Contains(c.guess().Methods(), c.r.Method) {
@@ -181,9 +188,7 @@ func (c *exchange) admit(ctx context.Context) error {
 	}
 	raw, err := c.receive()
 	if err != nil {
-		if c.r.ContentLength < 0 || c.r.ContentLength > trusted {
-			c.w.Header().Set("Connection", "close") // or net/http waits for the rest before it answers
-		}
+		c.abandonBody()
 		return err
 	}
 	if c.who, err = c.authenticate(ctx, raw); err != nil {

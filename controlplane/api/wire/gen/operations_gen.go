@@ -1286,7 +1286,7 @@ var Minimal = map[string]string{
 	"GetCapacityReservationUsage":                 "CapacityReservationId=x",
 	"ModifyCapacityReservation":                   "CapacityReservationId=x",
 	"CancelCapacityReservation":                   "CapacityReservationId=x",
-	"ModifyInstanceCapacityReservationAttributes": "CapacityReservationSpecification.CapacityReservationPreference=capacity-reservations-only&InstanceId=x",
+	"ModifyInstanceCapacityReservationAttributes": "CapacityReservationSpecification.CapacityReservationPreference=open&InstanceId=x",
 	"CreateSecurityGroup":                         "GroupDescription=x&GroupName=x",
 	"DescribeSecurityGroups":                      "",
 	"DeleteSecurityGroup":                         "",

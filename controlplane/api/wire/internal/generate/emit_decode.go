@@ -17,10 +17,8 @@ func (g *generator) decoders() error {
 	}
 	for _, name := range sorted(enums) {
 		g.printf("\nvar values%s = []string{", name)
-		for _, v := range g.Shapes[name].Enum {
-			if !slices.Contains(g.Shapes[name].refused, v) {
-				g.printf("%q, ", v)
-			}
+		for _, v := range g.Shapes[name].accepted() {
+			g.printf("%q, ", v)
 		}
 		g.printf("}\n")
 	}

@@ -109,7 +109,7 @@ func (g *generator) minimal(form url.Values, at, name string) {
 		least, _ := bounds(s)
 		value := strings.Repeat("x", int(max(least, 1)))
 		if len(s.Enum) > 0 {
-			value = s.Enum[0]
+			value = s.accepted()[0]
 		}
 		form.Set(at, value)
 	case "boolean":
@@ -143,7 +143,7 @@ func (g *generator) smallest(name string) any {
 		return map[string]any{"x": g.smallest(s.Value.Shape)}
 	case "string":
 		if len(s.Enum) > 0 {
-			return s.Enum[0]
+			return s.accepted()[0]
 		}
 		return strings.Repeat("x", int(max(least, 1)))
 	case "boolean":

@@ -78,6 +78,11 @@ func (m *model) rename(from, to string) {
 	}
 }
 
+// accepted returns the values of an enumeration that requests may have.
+func (s *shape) accepted() []string {
+	return slices.DeleteFunc(slices.Clone(s.Enum), func(v string) bool { return slices.Contains(s.refused, v) })
+}
+
 // decoded returns the members of a structure that a request's decoder keeps.
 func (g *generator) decoded(structure string) members {
 	return slices.DeleteFunc(slices.Clone(g.Shapes[structure].Members), func(m member) bool { return m.dropped })
