@@ -122,7 +122,7 @@ func TestAction(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := string(protocol.EC2Query.AppendMembers(nil, out)); got != "<keyName>k</keyName><keyPairId>123456789012</keyPairId>" {
+	if got := string(protocol.EC2Query.AppendMembers(nil, out)); got != "<keyPairId>123456789012</keyPairId><keyName>k</keyName>" {
 		t.Error(got)
 	}
 }
@@ -138,9 +138,10 @@ func TestAnswers(t *testing.T) {
 	}{
 		"EC2": {EC2.AppendAnswer(nil, protocol.EC2Query, "RunInstances", "id", reservation),
 			`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
-				`<RunInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId><groupSet></groupSet>` +
-				`<instancesSet><item><amiLaunchIndex>0</amiLaunchIndex><instanceId>i-1</instanceId><keyName>a&lt;b&amp;&#34;c&#34;</keyName><ebsOptimized>false</ebsOptimized></item></instancesSet>` +
-				`<ownerId>1</ownerId><reservationId>r-1</reservationId></RunInstancesResponse>`},
+				`<RunInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId>` +
+				`<reservationId>r-1</reservationId><ownerId>1</ownerId><groupSet></groupSet>` +
+				`<instancesSet><item><ebsOptimized>false</ebsOptimized><instanceId>i-1</instanceId><keyName>a&lt;b&amp;&#34;c&#34;</keyName>` +
+				`<amiLaunchIndex>0</amiLaunchIndex></item></instancesSet></RunInstancesResponse>`},
 		"EC2 without an answer": {EC2.AppendAnswer(nil, protocol.EC2Query, "RebootInstances", "id", (*gen.RebootInstancesResult)(nil)),
 			`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
 				`<RebootInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId><return>true</return></RebootInstancesResponse>`},

@@ -84,7 +84,7 @@ func instance(i int) *gen.Instance {
 			PrivateIpAddresses: []*gen.InstancePrivateIpAddress{{PrivateIpAddress: &address, PrivateDnsName: &name, Primary: new(true)}},
 		}},
 		// Empty lists are there, as EC2 and encoding/xml both write them.
-		ProductCodes: []*gen.ProductCode{}, Licenses: []*gen.LicenseConfiguration{},
+		ProductCodes: []*gen.ProductCode{}, Licenses: []*gen.LicenseConfiguration{}, SecondaryInterfaces: []*gen.InstanceSecondaryInterface{},
 		ElasticGpuAssociations: []*gen.ElasticGpuAssociation{}, ElasticInferenceAcceleratorAssociations: []*gen.ElasticInferenceAcceleratorAssociation{},
 		CpuOptions:      &gen.CpuOptions{CoreCount: new(int64(1)), ThreadsPerCore: new(int64(2))},
 		MetadataOptions: &gen.InstanceMetadataOptionsResponse{State: new("applied"), HttpTokens: new("required"), HttpPutResponseHopLimit: new(int64(2)), HttpEndpoint: new("enabled"), HttpProtocolIpv6: new("disabled"), InstanceMetadataTags: new("disabled")},
