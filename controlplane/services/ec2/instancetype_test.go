@@ -80,6 +80,10 @@ func TestTypesAreComplete(t *testing.T) {
 	absent := map[string]bool{ // what EC2 leaves out for types without the thing
 		"InstanceStorageInfo": true, "GpuInfo": true, "FpgaInfo": true, "InferenceAcceleratorInfo": true, "MediaAcceleratorInfo": true, "NeuronInfo": true,
 		"EfaInfo": true, "SupportedFeatures": true,
+		// Mica does not report these members of newer models.
+		"MaximumEbsAttachments": true, "AttachmentLimitType": true, "MaximumEbsCards": true, "EbsCards": true, "BandwidthWeightings": true,
+		"FlexibleEnaQueuesSupport": true, "ConnectionTrackingConfiguration": true, "SecondaryNetworkSupported": true,
+		"MaximumSecondaryNetworkInterfaces": true, "Ipv4AddressesPerSecondaryInterface": true, "RebootMigrationSupport": true, "SupportedInRegion": true,
 	}
 	var walk func(path string, v reflect.Value)
 	walk = func(path string, v reflect.Value) {

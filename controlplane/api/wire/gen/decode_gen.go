@@ -788,7 +788,6 @@ func (v *CopyImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.KmsKeyId = d.String(k)
 		case "Name":
 			v.Name = d.String(k)
-			d.Length(k, v.Name, 3, 128)
 		case "SourceImageId":
 			v.SourceImageId = d.String(k)
 		case "SourceRegion":
@@ -1180,7 +1179,6 @@ func (v *CreateImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.InstanceId = d.String(k)
 		case "Name":
 			v.Name = d.String(k)
-			d.Length(k, v.Name, 3, 128)
 		case "Description":
 			v.Description = d.Text(k)
 			d.Length(k, v.Description, 0, 255)
