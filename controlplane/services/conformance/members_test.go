@@ -87,6 +87,8 @@ func eachFieldRead(info *types.Info, file *ast.File, found func(of *types.Named,
 			for _, target := range n.Lhs {
 				assigned[target] = n.Tok == token.ASSIGN
 			}
+		case *ast.CallExpr:
+			eachAccessorCall(info, n, func(request *types.Named, accessor string) { eachAccessed(request, accessor, found) })
 		case *ast.SelectorExpr:
 			s := info.Selections[n]
 			if s == nil || s.Kind() != types.FieldVal || assigned[n] {
@@ -105,6 +107,50 @@ func eachFieldRead(info *types.Info, file *ast.File, found func(of *types.Named,
 		}
 		return true
 	})
+}
+
+// accessed has the fields that each generated accessor reads, in the request and in the structures below it.
+var accessed = map[string][]string{
+	"RequestTags":    {"Tags", "TagsList", "TagSpecifications", "ResourceType", "Key", "Value", "TagKey", "TagValue"},
+	"RemovedTagKeys": {"TagKeys"},
+}
+
+// eachAccessorCall calls found if a call is that of a request's method, and for each method of an interface that the call
+// passes a request as.
+func eachAccessorCall(info *types.Info, call *ast.CallExpr, found func(request *types.Named, method string)) {
+	if method, ok := call.Fun.(*ast.SelectorExpr); ok && info.Selections[method] != nil {
+		if request := structureIn(info.Selections[method].Recv()); request != nil {
+			found(request, method.Sel.Name)
+		}
+	}
+	signature, ok := info.TypeOf(call.Fun).(*types.Signature)
+	for i := 0; ok && i < min(len(call.Args), signature.Params().Len()); i++ {
+		as, isInterface := signature.Params().At(i).Type().Underlying().(*types.Interface)
+		if request := structureIn(info.TypeOf(call.Args[i])); isInterface && request != nil {
+			for method := range as.Methods() {
+				found(request, method.Name())
+			}
+		}
+	}
+}
+
+// eachAccessed calls found for each field that a generated accessor reads.
+func eachAccessed(of *types.Named, accessor string, found func(of *types.Named, field string)) {
+	for f := range of.Underlying().(*types.Struct).Fields() {
+		// The accessor reads the ResourceType of a TagSpecification, but not that of the request.
+		if !slices.Contains(accessed[accessor], f.Name()) || isRequest(of) && !strings.HasPrefix(f.Name(), "Tag") {
+			continue
+		}
+		found(of, f.Name())
+		if below := structureIn(f.Type()); below != nil {
+			eachAccessed(below, accessor, found)
+		}
+	}
+}
+
+// isRequest reports whether a generated structure is the request of an action.
+func isRequest(s *types.Named) bool {
+	return types.NewMethodSet(types.NewPointer(s)).Lookup(nil, "AsksDryRun") != nil
 }
 
 // structureIn returns the named structure that a type is, points to, or has as its items. It returns nil for scalars.
@@ -144,7 +190,7 @@ func (c *memberCheck) run() {
 	}
 	for _, name := range c.scope.Names() {
 		s := structureIn(c.scope.Lookup(name).Type())
-		if s == nil || s.Obj().Name() != name || types.NewMethodSet(types.NewPointer(s)).Lookup(nil, "AsksDryRun") == nil {
+		if s == nil || s.Obj().Name() != name || !isRequest(s) {
 			continue
 		}
 		for _, handledByFront := range []string{"DryRun", "ClientToken"} {
