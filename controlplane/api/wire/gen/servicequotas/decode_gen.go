@@ -100,7 +100,7 @@ func (v *ListRequestedServiceQuotaChangeHistoryByQuotaRequest) DecodeQuery(d *qu
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 100)
 		case "QuotaRequestedAtLevel":
-			d.Default(k, "ACCOUNT", "ALL")
+			v.QuotaRequestedAtLevel = d.Enum(k, valuesAppliedLevelEnum)
 		default:
 			d.Unknown(k)
 		}
@@ -126,7 +126,7 @@ func (v *ListRequestedServiceQuotaChangeHistoryRequest) DecodeQuery(d *query.Dec
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 100)
 		case "QuotaRequestedAtLevel":
-			d.Default(k, "ACCOUNT", "ALL")
+			v.QuotaRequestedAtLevel = d.Enum(k, valuesAppliedLevelEnum)
 		default:
 			d.Unknown(k)
 		}

@@ -59,11 +59,12 @@ type ListAWSDefaultServiceQuotasResponse struct {
 
 // ListRequestedServiceQuotaChangeHistoryByQuotaRequest is the structure of that name in the model.
 type ListRequestedServiceQuotaChangeHistoryByQuotaRequest struct {
-	ServiceCode *string
-	QuotaCode   *string
-	Status      *string
-	NextToken   *string
-	MaxResults  *int64
+	ServiceCode           *string
+	QuotaCode             *string
+	Status                *string
+	NextToken             *string
+	MaxResults            *int64
+	QuotaRequestedAtLevel *string
 }
 
 // ListRequestedServiceQuotaChangeHistoryByQuotaResponse is the structure of that name in the model.
@@ -74,10 +75,11 @@ type ListRequestedServiceQuotaChangeHistoryByQuotaResponse struct {
 
 // ListRequestedServiceQuotaChangeHistoryRequest is the structure of that name in the model.
 type ListRequestedServiceQuotaChangeHistoryRequest struct {
-	ServiceCode *string
-	Status      *string
-	NextToken   *string
-	MaxResults  *int64
+	ServiceCode           *string
+	Status                *string
+	NextToken             *string
+	MaxResults            *int64
+	QuotaRequestedAtLevel *string
 }
 
 // ListRequestedServiceQuotaChangeHistoryResponse is the structure of that name in the model.
