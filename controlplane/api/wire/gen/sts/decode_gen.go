@@ -37,7 +37,13 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Tags), 0, 50)
 		case "TransitiveTagKeys":
-			d.Refuse(k)
+			v.TransitiveTagKeys = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.TransitiveTagKeys = append(v.TransitiveTagKeys, *e)
+				}
+			}
+			d.Count(k, len(v.TransitiveTagKeys), 0, 50)
 		case "ExternalId":
 			v.ExternalId = d.Text(k)
 			d.Length(k, v.ExternalId, 2, 1224)

@@ -7,17 +7,18 @@ import "time"
 
 // AssumeRoleRequest is the structure of that name in the model.
 type AssumeRoleRequest struct {
-	RoleArn          *string
-	RoleSessionName  *string
-	PolicyArns       []*PolicyDescriptorType
-	Policy           *string
-	DurationSeconds  *int64
-	Tags             []*Tag
-	ExternalId       *string
-	SerialNumber     *string
-	TokenCode        *string
-	SourceIdentity   *string
-	ProvidedContexts []*ProvidedContext
+	RoleArn           *string
+	RoleSessionName   *string
+	PolicyArns        []*PolicyDescriptorType
+	Policy            *string
+	DurationSeconds   *int64
+	Tags              []*Tag
+	TransitiveTagKeys []string
+	ExternalId        *string
+	SerialNumber      *string
+	TokenCode         *string
+	SourceIdentity    *string
+	ProvidedContexts  []*ProvidedContext
 }
 
 // AssumeRoleResponse is the structure of that name in the model.
