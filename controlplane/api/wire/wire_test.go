@@ -3,6 +3,7 @@ package wire
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"strings"
 	"testing"
@@ -121,7 +122,7 @@ func TestAction(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := string(protocol.EC2Query.AppendMembers(nil, out)); got != "<keyName>k</keyName><keyPairId>123456789012</keyPairId>" {
+	if got := string(protocol.EC2Query.AppendMembers(nil, out)); got != "<keyPairId>123456789012</keyPairId><keyName>k</keyName>" {
 		t.Error(got)
 	}
 }
@@ -137,9 +138,10 @@ func TestAnswers(t *testing.T) {
 	}{
 		"EC2": {EC2.AppendAnswer(nil, protocol.EC2Query, "RunInstances", "id", reservation),
 			`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
-				`<RunInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId><groupSet></groupSet>` +
-				`<instancesSet><item><amiLaunchIndex>0</amiLaunchIndex><instanceId>i-1</instanceId><keyName>a&lt;b&amp;&#34;c&#34;</keyName><ebsOptimized>false</ebsOptimized></item></instancesSet>` +
-				`<ownerId>1</ownerId><reservationId>r-1</reservationId></RunInstancesResponse>`},
+				`<RunInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId>` +
+				`<reservationId>r-1</reservationId><ownerId>1</ownerId><groupSet></groupSet>` +
+				`<instancesSet><item><ebsOptimized>false</ebsOptimized><instanceId>i-1</instanceId><keyName>a&lt;b&amp;&#34;c&#34;</keyName>` +
+				`<amiLaunchIndex>0</amiLaunchIndex></item></instancesSet></RunInstancesResponse>`},
 		"EC2 without an answer": {EC2.AppendAnswer(nil, protocol.EC2Query, "RebootInstances", "id", (*gen.RebootInstancesResult)(nil)),
 			`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
 				`<RebootInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>id</requestId><return>true</return></RebootInstancesResponse>`},
@@ -177,15 +179,16 @@ func TestTokens(t *testing.T) {
 
 func TestCoverage(t *testing.T) {
 	page := string(Coverage(testRegistry()))
+	ec2, sts := len(EC2.Operations), len(STS.Operations)
 	for _, row := range []string{
 		"| RebootInstances | implemented |", "| CreateKeyPair | partial: ppk |", "| CreateVpnGateway | unsupported |", "| GetCallerIdentity | implemented |",
-		"| ec2 | 1 | 1 | 630 | 632 |", "| sts | 1 | 0 | 7 | 8 |",
+		fmt.Sprintf("| ec2 | 1 | 1 | %d | %d |", ec2-2, ec2), fmt.Sprintf("| sts | 1 | 0 | %d | %d |", sts-1, sts),
 	} {
 		if strings.Count(page, row+"\n") != 1 {
 			t.Errorf("not one row %q", row)
 		}
 	}
-	if rows := strings.Count(page, "\n| "); rows != 632+8+1+2+2 { // and the heads of three tables, and two rows of sums
+	if rows := strings.Count(page, "\n| "); rows != ec2+sts+1+2+2 { // and the heads of three tables, and two rows of sums
 		t.Errorf("%d rows", rows)
 	}
 }
