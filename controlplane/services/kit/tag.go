@@ -7,9 +7,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -99,4 +102,47 @@ func TagList[T any](tags model.Tags, tag func(key, value *string) T) []T {
 		out = append(out, tag(&key, new(tags[key])))
 	}
 	return out
+}
+
+// Taggable implements the tag actions for one kind of row.
+type Taggable[R any] struct {
+	Rule  TagRule
+	Table *store.Table[R]
+	// Find returns the caller's row that a request names, usually by its ARN, or the service's error.
+	Find func(c *action.Call, reference string) (*R, error)
+	Tags func(*R) *model.Tags
+}
+
+// Change adds the tags that a request carries, and removes the keys that it lists.
+func (t Taggable[R]) Change(c *action.Call, reference string, in wire.Input) error {
+	row, err := t.Find(c, reference)
+	if err != nil {
+		return err
+	}
+	next := *row
+	tags := t.Tags(&next)
+	if in, ok := in.(wire.Untagging); ok {
+		*tags = t.Rule.Remove(*tags, in.RemovedTagKeys())
+	}
+	if in, ok := in.(wire.Tagging); ok {
+		if *tags, err = t.Rule.Add(*tags, in.RequestTags()); err != nil {
+			return err
+		}
+	}
+	return t.Table.Put(c.Tx, &next)
+}
+
+// Get returns the tags of the row that a request names.
+func (t Taggable[R]) Get(c *action.Call, reference string) (model.Tags, error) {
+	row, err := t.Find(c, reference)
+	if err != nil {
+		return nil, err
+	}
+	return *t.Tags(row), nil
+}
+
+// Of implements Service.Tags, if Find accepts ARNs.
+func (t Taggable[R]) Of(c *action.Call, resource arn.ARN) model.Tags {
+	tags, _ := t.Get(c, resource.String())
+	return tags
 }

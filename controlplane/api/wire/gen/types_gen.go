@@ -7999,6 +7999,13 @@ const (
 	IamInstanceProfileAssociationStateDisassociating = "disassociating"
 )
 
+// Values of Tenancy.
+const (
+	TenancyDefault   = "default"
+	TenancyDedicated = "dedicated"
+	TenancyHost      = "host"
+)
+
 // Values of VolumeAttributeName.
 const (
 	VolumeAttributeNameAutoEnableIO = "autoEnableIO"
