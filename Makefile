@@ -13,7 +13,7 @@ LDFLAGS      = -s -w -X main.version=$(VERSION)
 export CGO_ENABLED = 0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate update-models docs dist clean console-shots
+.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate update-models update-keys docs dist clean console-shots
 
 help: ## this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -111,6 +111,9 @@ generate: ## write generated code again; the tree must stay clean
 update-models: ## take AWS's API models from a botocore release: BOTOCORE=1.43.107 (needs micromamba)
 	controlplane/api/wire/gen/models/update.py $(BOTOCORE)
 	$(MAKE) docs
+
+update-keys: ## take the condition keys of all actions from AWS's authorization reference (needs npm)
+	cd controlplane/services/kit/authref && $(GO) run ./generate -actions ../../../api/wire/gen/actions.txt -out keys.txt
 
 docs: generate ## write generated documentation again
 	MICA_UPDATE=1 $(GO) test -count=1 ./internal/archtest ./controlplane/services/conformance

@@ -48,7 +48,7 @@ func TestDocumentedConditionKeysAreSet(t *testing.T) {
 func (w *world) missingKeys(a *wire.Action[*action.Call], implied []wire.Resource) (missing []string) {
 	rows := authref.Of(a.Of.Action(a.Name))
 	if rows == nil {
-		w.t.Errorf("%s is not in the authorization reference: run go generate in kit/authref", a.Name)
+		w.t.Errorf("%s is not in the authorization reference: run make update-keys", a.Name)
 	}
 	var all []wire.Resource
 	for _, in := range w.requests(a) {

@@ -1,8 +1,6 @@
 // Package authref has the part of AWS's Service Authorization Reference that concerns Mica's actions: the condition
-// keys of each action and of its resources. `go generate` rewrites keys.txt after an action was added; it needs npm.
+// keys of each action and of its resources. `make update-keys` rewrites keys.txt after an action was added.
 package authref
-
-//go:generate go run ./generate -actions ../../../api/wire/gen/actions.txt -out keys.txt
 
 import (
 	_ "embed"
