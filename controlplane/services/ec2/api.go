@@ -78,6 +78,8 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			API: wire.EC2, Register: a.register, Quotas: Quotas(),
 			Tags: resourceTags, TagKey: "ec2:ResourceTag",
 			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
+
+			UnsetKeys: unsetKeys,
 		}
 	}
 }

@@ -162,20 +162,3 @@ func toProfile(i *model.Instance) *gen.IamInstanceProfile {
 	}
 	return &gen.IamInstanceProfile{Arn: &i.Profile.ARN, Id: &i.Profile.Profile}
 }
-
-// newProfile adds what a request gives to an instance that it names.
-func (r *accessOf) newProfile(spec *gen.IamInstanceProfileSpecification) {
-	if p, err := askedProfile(r, r.Account, spec); err == nil && p != nil {
-		for _, about := range r.out {
-			about.Keys["ec2:NewInstanceProfile"] = []string{p.ARN()}
-		}
-		r.passes(p)
-	}
-}
-
-// passes adds the role that guests are given by a profile: who does that needs iam:PassRole on it.
-func (r *accessOf) passes(p *model.InstanceProfile) {
-	if role := store.Identities.Get(r, p.Role); role != nil {
-		r.out = append(r.out, wire.Resource{ARN: role.ARN(), Action: "iam:PassRole", Keys: map[string][]string{"iam:PassedToService": {"ec2.amazonaws.com"}}})
-	}
-}
