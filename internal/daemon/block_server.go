@@ -1,0 +1,79 @@
+package daemon
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/blockserver"
+	"github.com/micacloud/mica/hostagent/systemd"
+)
+
+// RunBlockServer runs `mica blocks` until ctx ends or no volume needs it any more.
+func RunBlockServer(ctx context.Context, runDir string) error {
+	log, err := newLogger(&Config{LogLevel: "info", LogFormat: "text"})
+	if err != nil {
+		return err
+	}
+	return (&blockserver.Server{Folder: blocksFolder(runDir), Log: log}).Run(ctx)
+}
+
+// blocksFolder is where agent and block server meet.
+func blocksFolder(runDir string) string { return filepath.Join(runDir, "blocks") }
+
+// blockServer returns the agent's way to the server, which runs on when the agent ends.
+func blockServer(runDir string) *blockserver.Client {
+	return &blockserver.Client{Folder: blocksFolder(runDir), Start: func(folder string) error {
+		c, err := blocksProcess(context.Background(), systemd.Host{}, runDir)
+		if err != nil {
+			return err
+		}
+		log, err := os.OpenFile(filepath.Join(folder, "log"), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
+		if err != nil {
+			return err
+		}
+		defer log.Close()
+		c.Stdout, c.Stderr = log, log
+		if err := c.Start(); err != nil {
+			return err
+		}
+		go func() { _ = c.Wait() }()
+		return nil
+	}}
+}
+
+// blocksProcess returns the command that starts the block server. Under systemd the server is a separate unit.
+func blocksProcess(ctx context.Context, host systemd.Host, runDir string) (*exec.Cmd, error) {
+	args := []string{"blocks", "--run-dir", runDir}
+	if _, err := exec.LookPath("systemd-run"); err == nil && host.RunsMica() {
+		self, err := os.Executable()
+		if err != nil {
+			return nil, err
+		}
+		unit := systemd.Unit{Description: "block server for volumes that are loading from snapshots"}
+		command, err := host.Command(ctx, unit, append([]string{self}, args...)...)
+		if err != nil {
+			return nil, err
+		}
+		return exec.Command(command[0], command[1:]...), nil
+	}
+	c := exec.Command("/proc/self/exe", args...) // the file may be a newer program's by now
+	c.Args[0], c.Dir, c.SysProcAttr = "mica", "/", &syscall.SysProcAttr{Setsid: true}
+	return c, nil
+}
+
+// orderRunningUnits makes the units that an older release started stop after the guests. A failure is only logged, because
+// guests need the agent more than they need the ordering.
+func orderRunningUnits(ctx context.Context, log *slog.Logger) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	if units, err := (systemd.Host{}).OrderRunning(ctx); err != nil {
+		log.Warn("cannot order running units after the guests; wait for volumes to finish loading before a reboot", "err", err)
+	} else if len(units) > 0 {
+		log.Info("units of an older release now stop after the guests", "units", units)
+	}
+}

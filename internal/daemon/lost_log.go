@@ -1,0 +1,113 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/serverlink"
+	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// findLog makes sure that this server has the log that it had. One of several that has lost
+// it comes back as a new member; any other does not start.
+func (s *serverProcess) findLog(ctx context.Context) (*cluster.LogMark, error) {
+	cfg := s.cfg
+	mark, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
+	next := filepath.Join(cfg.PKIDir(), "next")
+	if err == nil { // what was begun without the log is not wanted: it is there again
+		return mark, os.RemoveAll(next)
+	}
+	lost, ok := errors.AsType[*cluster.LostLog](err)
+	if !ok || lost.Other || cfg.ClusterListen == "" {
+		return nil, err
+	}
+	others := lost.Mark.Others
+	for _, a := range cfg.Join {
+		address, err := join.Address(a)
+		if err != nil {
+			return nil, fmt.Errorf("--join: %w", err)
+		}
+		others = append(others, address)
+	}
+	member, memberErr := pki.OpenMember(cfg.PKIDir())
+	if memberErr != nil || member == nil || len(others) == 0 {
+		return nil, errors.Join(err, memberErr)
+	}
+	return s.comeBack(ctx, member, others)
+}
+
+// hadLog reports whether a server of a data directory without a mark, which an older program
+// wrote, has had a log: these files were made once it had.
+func (c *Config) hadLog() bool {
+	for _, name := range []string{"root-key", "pki/server.pem"} {
+		if _, err := os.Stat(filepath.Join(c.DataDir, name)); err == nil {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *serverProcess) comeBack(ctx context.Context, old *pki.Member, others []string) (*cluster.LogMark, error) {
+	cfg := s.cfg
+	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+	if err != nil {
+		return nil, err
+	}
+	name, err := os.Hostname()
+	if err != nil {
+		return nil, err
+	}
+	back := cluster.Comeback{
+		Old: old, CA: s.ca, PKIDir: cfg.PKIDir(), Address: address, Name: name, Version: Version, Others: others, Life: cfg.CertificateLife, Log: s.log,
+	}
+	member, err := back.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	mark := &cluster.LogMark{Awaits: cluster.FromOthers}
+	return mark, errors.Join(
+		atomicfile.Write(filepath.Join(cfg.DataDir, "server-id"), []byte(member.Identity().ID+"\n"), 0o600),
+		cluster.WriteMark(cfg.DataDir, mark),
+	)
+}
+
+// follow has the host of the data directory, or its simulated ones, believe the next server.
+func (c *Config) follow() error {
+	simulated, err := filepath.Glob(filepath.Join(c.DataDir, "sim", "*"))
+	for _, dir := range append(simulated, c.DataDir) {
+		err = errors.Join(err, agent.Follow(dir))
+	}
+	return err
+}
+
+// RequireLostLog returns an error unless the server of the data directory has lost its log.
+func RequireLostLog(cfg *Config) error {
+	_, err := cluster.FindLog(cfg.DataDir, cfg.raftDir(), cfg.hadLog)
+	if err == nil {
+		return fmt.Errorf("%s has all that its server had: it starts as it is", cfg.DataDir)
+	}
+	if lost, ok := errors.AsType[*cluster.LostLog](err); !ok || lost.Other {
+		return err
+	}
+	return nil
+}
+
+// BeginAnew lets a server that has lost its log start with an empty cloud. Call RequireLostLog first.
+func BeginAnew(cfg *Config) error {
+	return errors.Join(cfg.follow(), cluster.WriteRoster(cfg.DataDir, nil), cluster.WriteMark(cfg.DataDir, new(cluster.LogMark)))
+}
+
+// FollowNextServer lets this host accept the next server that answers, even if that server's state is older than the host's.
+func FollowNextServer(cfg *Config) error {
+	if err := cfg.follow(); err != nil {
+		return err
+	}
+	return serverlink.Forget(cfg.agentDir())
+}

@@ -1,0 +1,57 @@
+package daemon
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/mail"
+
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+)
+
+// PathTestMail is not forwarded to the leader, because each server has its own --smtp.
+const PathTestMail = "/v1/mail/test"
+
+// TestMailRequest is the body of a POST to PathTestMail.
+type TestMailRequest struct {
+	To string `json:"to"`
+}
+
+// TestMailResult is the answer when the mail server has accepted the mail.
+type TestMailResult struct {
+	Server string `json:"server"` // host and port of the mail server
+}
+
+// newMailer returns nil without a mail server.
+func (c *Config) newMailer() (*eventbus.Mailer, error) {
+	server, err := SecretText("smtp", c.SMTP)
+	if err != nil || server == "" {
+		return nil, c.blame("smtp", err)
+	}
+	m, err := eventbus.NewMailer(server, c.SMTPFrom)
+	if errors.Is(err, eventbus.ErrSender) {
+		return nil, c.named("smtp-from", err)
+	}
+	return m, c.named("smtp", err)
+}
+
+// sendTestMail sends one mail in the way that topics do, and answers with the outcome.
+func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
+	var in TestMailRequest
+	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	to, err := mail.ParseAddress(in.To)
+	if err != nil {
+		http.Error(w, fmt.Sprintf("%q is not an address such as amy@example.org", in.To), http.StatusBadRequest)
+		return
+	}
+	text := fmt.Sprintf("`mica mail test` sent this mail from the server %s. Alarms and topics use the same mail server.\n", s.id)
+	if err := s.cfg.mailer.Send(r.Context(), to.Address, "Test mail from Mica", text); err != nil {
+		http.Error(w, err.Error(), http.StatusBadGateway)
+		return
+	}
+	_ = json.NewEncoder(w).Encode(TestMailResult{s.cfg.mailer.Server()})
+}
