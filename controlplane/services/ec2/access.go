@@ -65,6 +65,9 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 	r.laterLaunches(in)
 	r.passedRoles(in)
 	r.usedKeys(in)
+	if len(r.out) > 0 && !slices.ContainsFunc(r.out, func(res wire.Resource) bool { return res.Action == "" }) {
+		r.out = append(r.out, wire.Resource{ARN: "*"}) // otherwise the action itself would not be authorized
+	}
 	return r.out
 }
 

@@ -25,6 +25,20 @@ var unsetKeys = map[string]string{
 	"ec2:BootModeOverride":               "an image always gets the boot mode of its instance",
 	"ec2:Authorized*":                    "network interfaces have no permissions for other accounts",
 	"ec2:Permission":                     "network interfaces have no permissions for other accounts",
+
+	"*Volume* ec2:ParentVolume":       "no volume is a copy of another volume",
+	"CreateSnapshot ec2:ParentVolume": "the source volume is not a copy of another volume; the new snapshot has the key",
+	"CreateTags ec2:ParentVolume":     "no volume is a copy of another volume; a snapshot has the key",
+
+	"DeleteSnapshot ec2:AvailabilityZone":                "all snapshots are regional",
+	"ModifySnapshotAttribute ec2:AvailabilityZone":       "all snapshots are regional",
+	"ImportSnapshot ec2:VolumeSize":                      "the size is not known until the file has been read",
+	"CreateTags ec2:CreateAction":                        "it is set only for the tags of a resource that another action creates",
+	"Get* ec2:NewInstanceProfile":                        "the action attaches no instance profile",
+	"ModifyPrivateDnsNameOptions ec2:NewInstanceProfile": "the action attaches no instance profile",
+
+	"ModifyInstanceCapacityReservationAttributes ec2:Attribute/*": "its attribute is a structure, which has no value",
+	"ModifyVpcPeeringConnectionOptions ec2:Attribute/*":           "its attributes are structures, which have no value",
 }
 
 // conditionKeys are the condition keys of one resource. Its setters take names without the prefix "ec2:".

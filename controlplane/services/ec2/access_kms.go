@@ -124,14 +124,9 @@ func (r *accessOf) usesKey(k *model.KMSKey, operation string) {
 	if k == nil {
 		return
 	}
-	owner := *r.Call
-	owner.Account, owner.Region = k.Account, k.Region
-	for _, res := range kit.UseKey(&owner, k.ID, "ec2", operation) {
-		res = res.With("kms:CallerAccount", r.Account)
-		if k.Owned != r.Owner() { // the front finds tags only in the call's account and region
-			for key, value := range k.Tags {
-				res.Keys["aws:ResourceTag/"+key] = []string{value}
-			}
+	for _, res := range kit.UseKey(r.Call, k.ARN(), "ec2", operation) {
+		for key, value := range k.Tags { // the front finds tags only in the call's account and region
+			res.Keys["aws:ResourceTag/"+key] = []string{value}
 		}
 		r.out = append(r.out, res)
 	}

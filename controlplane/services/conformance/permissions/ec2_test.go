@@ -1,0 +1,173 @@
+package permissions
+
+import (
+	"encoding/json"
+	"errors"
+	"net/netip"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+func init() {
+	const stored = "a launch template only stores the value, and each launch checks it"
+	exempt["ec2"] = map[string]string{"CreateLaunchTemplate *": stored, "CreateLaunchTemplateVersion *": stored}
+	fixtures["ec2"] = func(w *world) {
+		ec2Rows(w)
+		ec2Resources(w)
+		ec2Requests(w)
+	}
+}
+
+// ec2Request decodes a request such as `DeleteVpc {"VpcId":"$VpcId"}`. $Member stands for an entry of w.values, and
+// ${tags TYPE} for a tag specification.
+func ec2Request(w *world, request string) (name string, in wire.Input) {
+	w.t.Helper()
+	name, members, _ := strings.Cut(os.Expand(request, func(member string) string {
+		if resourceType, ok := strings.CutPrefix(member, "tags "); ok {
+			return `{"ResourceType":"` + resourceType + `","Tags":[{"Key":"team","Value":"a"}]}`
+		}
+		return w.values[member]
+	}), " ")
+	a, err := w.Registry.Find(wire.EC2, name)
+	if err == nil {
+		in = a.NewInput()
+		err = json.Unmarshal([]byte(members), in)
+	}
+	if err != nil {
+		w.t.Fatalf("%s: %v", request, err)
+	}
+	return name, in
+}
+
+func ec2Do[Out any](w *world, request string) *Out {
+	w.t.Helper()
+	name, in := ec2Request(w, request)
+	return do[Out](w, "ec2:"+name, in)
+}
+
+// ec2Rows stores the resources that need a host or a second account, and those of which only the tags matter.
+func ec2Rows(w *world) {
+	own, tags, vpc, subnet := w.call(nil).Owner(), model.Tags{"team": "a"}, w.values["VpcId"], w.values["SubnetId"]
+	id := func(prefix string, members ...string) string {
+		made := ids.New(prefix)
+		for _, m := range members {
+			w.values[m] = made
+		}
+		return made
+	}
+	side, now := model.PeeringSide{Owned: own, VPC: vpc}, time.Now()
+	w.update(func(tx *store.Tx) error {
+		return errors.Join(
+			store.Snapshots.Put(tx, &model.Snapshot{
+				ID: id(ids.Snapshot, "SnapshotId", "SourceSnapshotId"), Owned: own, Tags: tags, Volume: ids.New(ids.Volume), SizeGiB: 1,
+				State: model.SnapshotCompleted, Created: now, Lock: model.SnapshotLock{Mode: "governance", Created: now, Days: 1},
+			}),
+			store.Peerings.Put(tx, &model.Peering{ID: id(ids.Peering, "VpcPeeringConnectionId"), Owned: own, Tags: tags, Requester: side, Accepter: side}),
+			store.DedicatedHosts.Put(tx, &model.DedicatedHost{
+				ID: id(ids.DedicatedHost, "HostId"), Owned: own, Tags: tags, Zone: zone, InstanceType: "t3.nano", AutoPlacement: "on", HostRecovery: "off",
+			}),
+			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: id("eipalloc", "AllocationId"), Owned: own, Tags: tags, PublicIP: netip.MustParseAddr("100.127.0.200")}),
+			store.NATGateways.Put(tx, &model.NATGateway{ID: id("nat", "NatGatewayId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
+			store.ConnectEndpoints.Put(tx, &model.NATGateway{ID: id("eice", "InstanceConnectEndpointId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
+			store.InternetGateways.Put(tx, &model.InternetGateway{ID: id("igw", "InternetGatewayId", "GatewayId"), Owned: own, Tags: tags}),
+			store.EgressOnlyGateways.Put(tx, &model.EgressOnlyGateway{ID: id("eigw", "EgressOnlyInternetGatewayId"), Owned: own, Tags: tags}),
+			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),
+			store.PrefixLists.Put(tx, &model.PrefixList{ID: id("pl", "PrefixListId"), Owned: own, Tags: tags}),
+			store.FlowLogs.Put(tx, &model.FlowLog{ID: id("fl", "FlowLogId"), Owned: own, Tags: tags}),
+			store.InsightsPaths.Put(tx, &model.InsightsPath{ID: id("nip", "NetworkInsightsPathId"), Owned: own, Tags: tags}),
+			store.InsightsAnalyses.Put(tx, &model.InsightsAnalysis{ID: id("nia", "NetworkInsightsAnalysisId"), Owned: own, Tags: tags}),
+			store.SpotRequests.Put(tx, &model.SpotRequest{ID: id("sir", "SpotInstanceRequestId"), Owned: own, Tags: tags}),
+			store.ImageTasks.Put(tx, &model.ImageTask{ID: id(ids.ImportImage, "ImportTaskId"), Owned: own, Tags: tags}),
+			store.ImageTasks.Put(tx, &model.ImageTask{ID: id(ids.ExportImage, "ExportTaskId"), Owned: own, Tags: tags}),
+		)
+	})
+}
+
+// ec2Resources creates the other resources through the API, and tags them.
+func ec2Resources(w *world) {
+	w.set(map[string]string{
+		"Profile": w.profile, "KmsKeyId": w.key, "SourceRegion": region, "SourceImageId": servicetest.Image, "PeerVpcId": w.values["VpcId"],
+		"KeyName": "fixture", "GroupName": "fixture", "LaunchTemplateName": "fixture", "Arn": w.profile, "Name": "",
+	})
+	v := w.values
+	key := *ec2Do[gen.KeyPair](w, `CreateKeyPair {"KeyName":"fixture","KeyType":"ed25519"}`).KeyPairId
+	group := *ec2Do[gen.CreatePlacementGroupResult](w, `CreatePlacementGroup {"GroupName":"fixture"}`).PlacementGroup.GroupId
+	v["LaunchTemplateId"] = *ec2Do[gen.CreateLaunchTemplateResult](w, `CreateLaunchTemplate {"LaunchTemplateName":"fixture","LaunchTemplateData":{
+		"ImageId":"$ImageId","InstanceType":"t3.nano","KeyName":"fixture","IamInstanceProfile":{"Arn":"$Profile"},"Placement":{"GroupName":"fixture"},
+		"BlockDeviceMappings":[{"DeviceName":"/dev/sdf","Ebs":{"SnapshotId":"$SnapshotId","VolumeType":"gp3","Encrypted":true,"KmsKeyId":"$KmsKeyId"}}]}}`).
+		LaunchTemplate.LaunchTemplateId
+	i := ec2Do[gen.Reservation](w, `RunInstances {"MinCount":1,"MaxCount":1,"LaunchTemplate":{"LaunchTemplateName":"fixture"}}`).Instances[0]
+	v["InstanceId"], v["Source"], v["NetworkInterfaceId"] = *i.InstanceId, *i.InstanceId, *i.NetworkInterfaces[0].NetworkInterfaceId
+	v["AttachmentId"], v["DeviceName"] = *i.NetworkInterfaces[0].Attachment.AttachmentId, *i.RootDeviceName
+	v["GroupId"], v["Group"], v["SecurityGroupId"] = *i.SecurityGroups[0].GroupId, *i.SecurityGroups[0].GroupId, *i.SecurityGroups[0].GroupId
+	instance := store.Instances.Get(w.db.Stale(), *i.InstanceId)
+	v["VolumeId"] = instance.RootVolume
+	v["ReplaceIamInstanceProfileAssociation.AssociationId"], v["DisassociateIamInstanceProfile.AssociationId"] = instance.Profile.ID, instance.Profile.ID
+	v["CapacityReservationId"] = *ec2Do[gen.CreateCapacityReservationResult](w, `CreateCapacityReservation {
+		"InstanceType":"t3.nano","InstancePlatform":"Linux/UNIX","AvailabilityZone":"$AvailabilityZone","InstanceCount":1}`).CapacityReservation.CapacityReservationId
+	v["RouteTableId"] = *ec2Do[gen.CreateRouteTableResult](w, `CreateRouteTable {"VpcId":"$VpcId"}`).RouteTable.RouteTableId
+	v["AssociationId"] = *ec2Do[gen.AssociateRouteTableResult](w, `AssociateRouteTable {"RouteTableId":"$RouteTableId","SubnetId":"$SubnetId"}`).AssociationId
+	v["NetworkAclId"] = *ec2Do[gen.CreateNetworkAclResult](w, `CreateNetworkAcl {"VpcId":"$VpcId"}`).NetworkAcl.NetworkAclId
+	v["DisassociateVpcCidrBlock.AssociationId"] = *ec2Do[gen.AssociateVpcCidrBlockResult](w,
+		`AssociateVpcCidrBlock {"VpcId":"$VpcId","CidrBlock":"172.30.0.0/16"}`).CidrBlockAssociation.AssociationId
+	v["SecurityGroupRuleId"] = *ec2Do[gen.DescribeSecurityGroupRulesResult](w, `DescribeSecurityGroupRules {}`).SecurityGroupRules[0].SecurityGroupRuleId
+	v["Configs"] = `"LaunchTemplateConfigs":[{"LaunchTemplateSpecification":{"LaunchTemplateName":"fixture","Version":"1"}}]`
+	v["FleetId"] = *ec2Do[gen.CreateFleetResult](w, `CreateFleet {$Configs,"TargetCapacitySpecification":{"TotalTargetCapacity":0}}`).FleetId
+	v["Role"] = w.role
+	v["SpotFleetRequestId"] = *ec2Do[gen.RequestSpotFleetResponse](w,
+		`RequestSpotFleet {"SpotFleetRequestConfig":{$Configs,"TargetCapacity":0,"IamFleetRole":"$Role"}}`).SpotFleetRequestId
+
+	all := []string{key, group}
+	for _, member := range strings.Fields(`LaunchTemplateId InstanceId NetworkInterfaceId GroupId VolumeId CapacityReservationId RouteTableId NetworkAclId
+		SecurityGroupRuleId FleetId SpotFleetRequestId ImageId SubnetId VpcId SnapshotId VpcPeeringConnectionId HostId AllocationId NatGatewayId
+		InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId`) {
+		all = append(all, v[member])
+	}
+	tags := []*gen.Tag{{Key: new("team"), Value: new("a")}}
+	do[gen.CreateTagsResult](w, "ec2:CreateTags", &gen.CreateTagsRequest{Resources: all, Tags: tags})
+	w.extra["CreateTags"] = []wire.Input{&gen.CreateTagsRequest{Resources: all, Tags: tags}}
+	w.extra["DeleteTags"] = []wire.Input{&gen.DeleteTagsRequest{Resources: all, Tags: tags}}
+	w.extra["CreateFlowLogs"] = []wire.Input{&gen.CreateFlowLogsRequest{ResourceIds: all}}
+	w.set(map[string]string{"ResourceType": "", "DisassociateAddress.PublicIp": "100.127.0.200"}) // tags without a type apply to all types
+}
+
+// ec2Requests adds valid requests for the actions whose keys depend on members that exclude each other.
+func ec2Requests(w *world) {
+	w.values["Launch"] = os.Expand(`"ImageId":"$ImageId","InstanceType":"t3.nano","KeyName":"fixture","Placement":{"GroupName":"fixture"},
+		"BlockDeviceMappings":[{"DeviceName":"/dev/sdf","Ebs":{"SnapshotId":"$SnapshotId","Encrypted":true}}]`, func(m string) string { return w.values[m] })
+	for _, request := range []string{
+		`RunInstances {"MinCount":1,"MaxCount":1,"LaunchTemplate":{"LaunchTemplateName":"fixture"},"InstanceMarketOptions":{},
+			"TagSpecifications":[${tags instance},${tags volume},${tags network-interface},${tags spot-instances-request}]}`,
+		`RunInstances {"MinCount":1,"MaxCount":1,"LaunchTemplate":{"LaunchTemplateName":"fixture"},
+			"NetworkInterfaces":[{"DeviceIndex":0,"SubnetId":"$SubnetId"}],
+			"CapacityReservationSpecification":{"CapacityReservationTarget":{"CapacityReservationId":"$CapacityReservationId"}}}`,
+		`RunInstances {"MinCount":1,"MaxCount":1,$Launch,"IamInstanceProfile":{}}`,
+		`RequestSpotInstances {"LaunchSpecification":{$Launch,"IamInstanceProfile":{}}}`,
+		`RequestSpotFleet {"SpotFleetRequestConfig":{"TargetCapacity":1,"LaunchSpecifications":[{$Launch,"IamInstanceProfile":{}}],
+			"TagSpecifications":[${tags spot-fleet-request}]}}`,
+		`RequestSpotFleet {"SpotFleetRequestConfig":{"TargetCapacity":1,$Configs}}`,
+		`CreateFleet {$Configs,"TargetCapacitySpecification":{"TotalTargetCapacity":1},"TagSpecifications":[${tags instance},${tags volume}]}`,
+		`ModifyFleet {"FleetId":"$FleetId",$Configs}`,
+		`ModifySpotFleetRequest {"SpotFleetRequestId":"$SpotFleetRequestId",$Configs}`,
+		`AssociateIamInstanceProfile {"InstanceId":"$InstanceId","IamInstanceProfile":{}}`,
+		`ReplaceIamInstanceProfileAssociation {"AssociationId":"${ReplaceIamInstanceProfileAssociation.AssociationId}","IamInstanceProfile":{}}`,
+		`CreateVolume {"AvailabilityZone":"$AvailabilityZone","Size":1,"VolumeType":"gp3"}`,
+		`CreateSnapshots {"InstanceSpecification":{"InstanceId":"$InstanceId"}}`,
+		`CreateImage {"InstanceId":"$InstanceId"}`,
+		`CreateReplaceRootVolumeTask {"InstanceId":"$InstanceId"}`,
+		`CreateNetworkInsightsPath {"Source":"$NetworkInterfaceId","Destination":"$InternetGatewayId"}`,
+		`ModifySnapshotAttribute {"SnapshotId":"$SnapshotId","CreateVolumePermission":{
+			"Add":[{"UserId":"333333333333"},{"Group":"all"}],"Remove":[{"UserId":"444444444444"},{"Group":"all"}]}}`,
+	} {
+		name, in := ec2Request(w, request)
+		w.extra[name] = append(w.extra[name], in)
+	}
+}
