@@ -72,19 +72,24 @@ func TestDenyOnConditionKeysHolds(t *testing.T) {
 		{"ArnLike ec2:LaunchTemplate arn:aws:ec2:*:*:launch-template/$template", fmt.Sprintf(byTemplate, ""), `RunInstances {$run,"ImageId":"$image"}`},
 		{"Bool ec2:IsLaunchTemplateResource false", fmt.Sprintf(byTemplate, `,"SubnetId":"$subnet"`), fmt.Sprintf(byTemplate, "")},
 		{"Bool ec2:IsLaunchTemplateResource false", fmt.Sprintf(byTemplate, `,"ImageId":"$secretImage"`), fleetOf("web", "spot")},
-		{"StringEquals ec2:AvailabilityZoneId euc1-az1", `RunInstances {$run,"ImageId":"$image"}`, `CreateVolume {"AvailabilityZone":"eu-central-1b","Size":1}`},
+		{"StringEquals ec2:AvailabilityZoneId euc1-az1",
+			`RunInstances {$run,"ImageId":"$image"}`, `CreateVolume {"AvailabilityZone":"eu-central-1b","Size":1}`},
 		{"StringEquals ec2:AvailabilityZone $zone",
 			`CreateCapacityReservation {"InstanceType":"t3.nano","InstancePlatform":"Linux/UNIX","InstanceCount":1,"AvailabilityZoneId":"euc1-az1"}`, ""},
 		{"StringEquals ec2:KmsKeyId $key", `CreateVolume {"AvailabilityZone":"$zone","Size":1,"Encrypted":true,"KmsKeyId":"alias/data"}`,
 			`CreateVolume {"AvailabilityZone":"$zone","Size":1,"Encrypted":true}`},
-		{"NumericGreaterThan ec2:VolumeSize 10", `CreateVolume {"AvailabilityZone":"$zone","SnapshotId":"$plain"}`, `CreateVolume {"AvailabilityZone":"$zone","Size":10}`},
+		{"NumericGreaterThan ec2:VolumeSize 10",
+			`CreateVolume {"AvailabilityZone":"$zone","SnapshotId":"$plain"}`, `CreateVolume {"AvailabilityZone":"$zone","Size":10}`},
 		{"NumericGreaterThan ec2:VolumeSize 10", `ModifyVolume {"VolumeId":"$volume","Size":11}`, ""},
-		{"StringEquals ec2:Attribute/DisableApiTermination true", `ModifyInstanceAttribute {"InstanceId":"$instance","Attribute":"disableApiTermination","Value":"1"}`,
+		{"StringEquals ec2:Attribute/DisableApiTermination true",
+			`ModifyInstanceAttribute {"InstanceId":"$instance","Attribute":"disableApiTermination","Value":"1"}`,
 			`ModifyInstanceAttribute {"InstanceId":"$instance","DisableApiTermination":{"Value":false}}`},
 		{"StringEquals ec2:Attribute UserData", `ModifyInstanceAttribute {"InstanceId":"$instance","UserData":{"Value":"eA=="}}`, ""},
-		{"StringEquals ec2:Attribute/HttpTokens optional", `ModifyInstanceMetadataDefaults {"HttpTokens":"optional"}`, `ModifyInstanceMetadataDefaults {"HttpTokens":"required"}`},
+		{"StringEquals ec2:Attribute/HttpTokens optional",
+			`ModifyInstanceMetadataDefaults {"HttpTokens":"optional"}`, `ModifyInstanceMetadataDefaults {"HttpTokens":"required"}`},
 		{"StringNotEquals ec2:Add/userId 333333333333", fmt.Sprintf(share, `"333333333333","444444444444"`), fmt.Sprintf(share, `"333333333333"`)},
-		{"ArnLike ec2:NewInstanceProfile arn:aws:iam::*:instance-profile/admin", `AssociateIamInstanceProfile {"InstanceId":"$instance","IamInstanceProfile":{"Name":"admin"}}`, ""},
+		{"ArnLike ec2:NewInstanceProfile arn:aws:iam::*:instance-profile/admin",
+			`AssociateIamInstanceProfile {"InstanceId":"$instance","IamInstanceProfile":{"Name":"admin"}}`, ""},
 		{"StringEquals ec2:VpcID $vpc", `CreateSecurityGroup {"GroupName":"web","GroupDescription":"web"}`, ""},
 	} {
 		f := strings.Fields(x.condition)
@@ -111,7 +116,8 @@ func TestDenyOnTagHoldsForIndirectResources(t *testing.T) {
 	} {
 		user.Denied("%s", request)
 	}
-	root.Root(servicetest.Account, "us-east-1").User(allowEverything, deny).Denied(`CopySnapshot {"SourceSnapshotId":"$plain","SourceRegion":"$region"}`)
+	root.Root(servicetest.Account, "us-east-1").User(allowEverything, deny).
+		Denied(`CopySnapshot {"SourceSnapshotId":"$plain","SourceRegion":"$region"}`)
 }
 
 func TestDeniedKeyKeepsItsDataClosed(t *testing.T) {
@@ -141,13 +147,15 @@ func TestDeniedKeyKeepsItsDataClosed(t *testing.T) {
 	root.User(allOfEC2, `{"Effect":"Allow","Action":"kms:ReEncrypt*","Resource":"$key"}`).Do(toDefaultKey)
 
 	// The key's tags count in another region too.
-	root.Root(servicetest.Account, "us-east-1").User(allowEverything, servicetest.DenyIf("StringEquals", "aws:ResourceTag/class", "secret")).Denied(copyOfSecret)
+	root.Root(servicetest.Account, "us-east-1").User(allowEverything, servicetest.DenyIf("StringEquals", "aws:ResourceTag/class", "secret")).
+		Denied(copyOfSecret)
 
 	// A user of the account that the snapshot is shared with needs the key policy's consent.
 	guest := root.Root(servicetest.Operator, region).User(allowEverything)
 	guest.Denied(toDefaultKey)
 	root.Do(`kms:PutKeyPolicy {"KeyId":"$key","PolicyName":"default","Policy":%q}`, fmt.Sprintf(
-		`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"kms:*","Resource":"*","Principal":{"AWS":["arn:aws:iam::%s:root","arn:aws:iam::%s:root"]}}}`,
+		`{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"kms:*","Resource":"*",
+			"Principal":{"AWS":["arn:aws:iam::%s:root","arn:aws:iam::%s:root"]}}}`,
 		servicetest.Account, servicetest.Operator))
 	guest.Do(toDefaultKey)
 

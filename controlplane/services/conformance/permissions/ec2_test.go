@@ -74,7 +74,8 @@ func ec2Rows(w *world) {
 			store.DedicatedHosts.Put(tx, &model.DedicatedHost{
 				ID: id(ids.DedicatedHost, "HostId"), Owned: own, Tags: tags, Zone: zone, InstanceType: "t3.nano", AutoPlacement: "on", HostRecovery: "off",
 			}),
-			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: id("eipalloc", "AllocationId"), Owned: own, Tags: tags, PublicIP: netip.MustParseAddr("100.127.0.200")}),
+			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: id("eipalloc", "AllocationId"), Owned: own, Tags: tags,
+				PublicIP: netip.MustParseAddr("100.127.0.200")}),
 			store.NATGateways.Put(tx, &model.NATGateway{ID: id("nat", "NatGatewayId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
 			store.ConnectEndpoints.Put(tx, &model.NATGateway{ID: id("eice", "InstanceConnectEndpointId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
 			store.InternetGateways.Put(tx, &model.InternetGateway{ID: id("igw", "InternetGatewayId", "GatewayId"), Owned: own, Tags: tags}),
@@ -112,13 +113,16 @@ func ec2Resources(w *world) {
 	v["VolumeId"] = instance.RootVolume
 	v["ReplaceIamInstanceProfileAssociation.AssociationId"], v["DisassociateIamInstanceProfile.AssociationId"] = instance.Profile.ID, instance.Profile.ID
 	v["CapacityReservationId"] = *ec2Do[gen.CreateCapacityReservationResult](w, `CreateCapacityReservation {
-		"InstanceType":"t3.nano","InstancePlatform":"Linux/UNIX","AvailabilityZone":"$AvailabilityZone","InstanceCount":1}`).CapacityReservation.CapacityReservationId
+		"InstanceType":"t3.nano","InstancePlatform":"Linux/UNIX","AvailabilityZone":"$AvailabilityZone","InstanceCount":1}`).
+		CapacityReservation.CapacityReservationId
 	v["RouteTableId"] = *ec2Do[gen.CreateRouteTableResult](w, `CreateRouteTable {"VpcId":"$VpcId"}`).RouteTable.RouteTableId
-	v["AssociationId"] = *ec2Do[gen.AssociateRouteTableResult](w, `AssociateRouteTable {"RouteTableId":"$RouteTableId","SubnetId":"$SubnetId"}`).AssociationId
+	v["AssociationId"] = *ec2Do[gen.AssociateRouteTableResult](w, `AssociateRouteTable {"RouteTableId":"$RouteTableId","SubnetId":"$SubnetId"}`).
+		AssociationId
 	v["NetworkAclId"] = *ec2Do[gen.CreateNetworkAclResult](w, `CreateNetworkAcl {"VpcId":"$VpcId"}`).NetworkAcl.NetworkAclId
 	v["DisassociateVpcCidrBlock.AssociationId"] = *ec2Do[gen.AssociateVpcCidrBlockResult](w,
 		`AssociateVpcCidrBlock {"VpcId":"$VpcId","CidrBlock":"172.30.0.0/16"}`).CidrBlockAssociation.AssociationId
-	v["SecurityGroupRuleId"] = *ec2Do[gen.DescribeSecurityGroupRulesResult](w, `DescribeSecurityGroupRules {}`).SecurityGroupRules[0].SecurityGroupRuleId
+	v["SecurityGroupRuleId"] = *ec2Do[gen.DescribeSecurityGroupRulesResult](w, `DescribeSecurityGroupRules {}`).
+		SecurityGroupRules[0].SecurityGroupRuleId
 	v["Configs"] = `"LaunchTemplateConfigs":[{"LaunchTemplateSpecification":{"LaunchTemplateName":"fixture","Version":"1"}}]`
 	v["FleetId"] = *ec2Do[gen.CreateFleetResult](w, `CreateFleet {$Configs,"TargetCapacitySpecification":{"TotalTargetCapacity":0}}`).FleetId
 	v["Role"] = w.role
@@ -142,7 +146,8 @@ func ec2Resources(w *world) {
 // ec2Requests adds valid requests for the actions whose keys depend on members that exclude each other.
 func ec2Requests(w *world) {
 	w.values["Launch"] = os.Expand(`"ImageId":"$ImageId","InstanceType":"t3.nano","KeyName":"fixture","Placement":{"GroupName":"fixture"},
-		"BlockDeviceMappings":[{"DeviceName":"/dev/sdf","Ebs":{"SnapshotId":"$SnapshotId","Encrypted":true}}]`, func(m string) string { return w.values[m] })
+		"BlockDeviceMappings":[{"DeviceName":"/dev/sdf","Ebs":{"SnapshotId":"$SnapshotId","Encrypted":true}}]`,
+		func(m string) string { return w.values[m] })
 	for _, request := range []string{
 		`RunInstances {"MinCount":1,"MaxCount":1,"LaunchTemplate":{"LaunchTemplateName":"fixture"},"InstanceMarketOptions":{},
 			"TagSpecifications":[${tags instance},${tags volume},${tags network-interface},${tags spot-instances-request}]}`,
