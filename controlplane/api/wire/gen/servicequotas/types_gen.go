@@ -1,4 +1,4 @@
-// Code generated from models/apis/service-quotas/2019-06-24/api-2.json of github.com/aws/aws-sdk-go@v1.55.8; DO NOT EDIT.
+// Code generated from gen/models and gen/members/servicequotas.txt; DO NOT EDIT.
 
 // Package servicequotas holds the generated types of Service Quotas; see package gen.
 package servicequotas
@@ -135,9 +135,10 @@ type MetricInfo struct {
 
 // QuotaContextInfo is the structure of that name in the model.
 type QuotaContextInfo struct {
-	ContextScope     *string
-	ContextScopeType *string
-	ContextId        *string
+	ContextScope      *string
+	ContextScopeType  *string
+	ContextId         *string
+	AdjustableAtLevel *string
 }
 
 // QuotaPeriod is the structure of that name in the model.
@@ -148,10 +149,11 @@ type QuotaPeriod struct {
 
 // RequestServiceQuotaIncreaseRequest is the structure of that name in the model.
 type RequestServiceQuotaIncreaseRequest struct {
-	ServiceCode  *string
-	QuotaCode    *string
-	DesiredValue *float64
-	ContextId    *string
+	ServiceCode        *string
+	QuotaCode          *string
+	DesiredValue       *float64
+	ContextId          *string
+	SupportCaseAllowed *bool
 }
 
 // RequestServiceQuotaIncreaseResponse is the structure of that name in the model.
@@ -162,6 +164,7 @@ type RequestServiceQuotaIncreaseResponse struct {
 // RequestedServiceQuotaChange is the structure of that name in the model.
 type RequestedServiceQuotaChange struct {
 	Id                    *string
+	RequestType           *string
 	CaseId                *string
 	ServiceCode           *string
 	ServiceName           *string
@@ -201,6 +204,7 @@ type ServiceQuota struct {
 	ErrorReason         *ErrorReason
 	QuotaAppliedAtLevel *string
 	QuotaContext        *QuotaContextInfo
+	Description         *string
 }
 
 // Tag is the structure of that name in the model.
