@@ -276,15 +276,21 @@ func (c *exchange) lead(ctx context.Context, in wire.Input) (wire.Output, error)
 	if err != nil {
 		return nil, err
 	}
-	return c.mutate(ctx, in, prepared)
+	return c.mutate(ctx, view, in, prepared)
 }
 
-func (c *exchange) mutate(ctx context.Context, in wire.Input, prepared any) (wire.Output, error) {
+// mutate runs a change that was authorized by the state authorized.
+func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.Input, prepared any) (wire.Output, error) {
 	meta := store.Meta{Action: c.service.Action(c.action.Name), Actor: c.who.ARN(), RequestID: c.id}
 	token := c.token(in)
 	var out wire.Output
 	var made string
 	err := c.s.db.Update(ctx, meta, func(tx *store.Tx) (err error) {
+		if references(tx) != references(authorized) {
+			if err := c.authorize(ctx, tx.View, in); err != nil {
+				return err
+			}
+		}
 		call := c.call(ctx, tx, prepared)
 		defer func() { made = call.Made }()
 		if token == nil {

@@ -464,6 +464,27 @@ func TestAuthorize(t *testing.T) {
 	}
 }
 
+// racing changes a launch template while it authorizes the first call, and refuses calls that see the change.
+type racing struct{ db *store.DB }
+
+func (r racing) Authorize(c *action.Call, _ wire.Access) error {
+	if store.LaunchTemplates.Get(c, "lt-1") != nil {
+		return apierr.WithStatus(http.StatusForbidden, "UnauthorizedOperation", "The template has changed.")
+	}
+	return (*r.db).Update(c.Context, store.Meta{}, func(tx *store.Tx) error {
+		return store.LaunchTemplates.Put(tx, &model.LaunchTemplate{ID: "lt-1"})
+	})
+}
+
+func TestChangeIsAuthorizedAgainIfAReferenceChanged(t *testing.T) {
+	var db store.DB
+	f := newFixture(t, Config{Access: racing{&db}})
+	db = f.db
+	if a := f.post(importA); a.code != "UnauthorizedOperation" || f.ran != 0 {
+		t.Errorf("the answer is %q, and %d handlers ran", a.code, f.ran)
+	}
+}
+
 func TestOperatorPaths(t *testing.T) {
 	ready := errors.New("no leader")
 	f := newFixture(t, Config{Ready: func() error { return ready }})

@@ -1,6 +1,9 @@
 package wire
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Access is what a call is about to do, as policies speak of it.
 type Access struct {
@@ -57,8 +60,11 @@ func (r *Registry[C]) Resources(a *Action[C], c C, in Input) []Resource {
 	} else if of := r.about[a.Of.Name]; of != nil {
 		all = of(c, a.Name, in)
 	}
-	if _, tags := in.(Tagging); tags && len(all) == 0 {
-		all = []Resource{{ARN: "*"}}
+	// The request's own action must be authorized too, also if the service names only a role or a key.
+	// It may be split into several permissions, as kms:ReEncrypt is into ReEncryptFrom and ReEncryptTo.
+	own := slices.ContainsFunc(all, func(r Resource) bool { return r.Action == "" || strings.HasPrefix(r.Action, a.Of.Action(a.Name)) })
+	if _, tags := in.(Tagging); !own && (tags || len(all) > 0) {
+		all = append(all, Resource{ARN: "*"})
 	}
 	all = r.WithResourceTags(c, all)
 	setRequestTags(a.Of, in, all)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 )
@@ -142,4 +143,18 @@ func clone(in wire.Input) wire.Input {
 	text, _ := json.Marshal(in) // generated types have only what JSON can hold
 	_ = json.Unmarshal(text, out)
 	return out.(wire.Input)
+}
+
+// A request whose resources all belong to other permissions, such as iam:PassRole, would skip its own action.
+func TestOwnActionIsAlwaysAuthorized(t *testing.T) {
+	r := wire.NewRegistry[*action.Call](wire.EC2)
+	wire.Handle(r, wire.Spec{Name: "DeleteVpc"}, func(*action.Call, *gen.DeleteVpcRequest) (*gen.DeleteVpcResult, error) { return nil, nil })
+	r.ResourcesOf("ec2", func(*action.Call, string, wire.Input) []wire.Resource {
+		return []wire.Resource{kit.PassRole("role", "ec2.amazonaws.com", "")}
+	})
+	for a := range r.Actions() {
+		if got := r.Resources(a, nil, a.NewInput()); len(got) != 2 || got[1].ARN != "*" || got[1].Action != "" {
+			t.Errorf("the resources are %v", got)
+		}
+	}
 }
