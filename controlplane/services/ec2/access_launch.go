@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/arn"
@@ -48,7 +49,7 @@ func (r *accessOf) launch(l *launch) {
 		}
 		r.launchNetwork(*l, zone)
 	}
-	r.makesIfTagged(spotRequests.Name, nil)
+	r.makesIfTagged(resource.SpotRequests.Name, nil)
 	r.withIDs("image", l.image.ID)
 	r.withIDs("snapshot", mappedSnapshots(l.in.BlockDeviceMappings)...)
 	r.withIDs("key-pair", ptr.Val(l.key).ID)

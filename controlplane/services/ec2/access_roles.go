@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -25,7 +26,7 @@ func (r *accessOf) passedRoles(in wire.Input) {
 		p, _ := askedProfile(r, r.Account, template.IamInstanceProfile) // a profile that does not exist passes no role
 		r.passesProfile(p, r.arnOf("instance", "*"))
 	case *gen.RequestSpotFleetRequest:
-		r.passesRole(ptr.Val(in.SpotFleetRequestConfig).IamFleetRole, "spotfleet.amazonaws.com", spotFleets.Name)
+		r.passesRole(ptr.Val(in.SpotFleetRequestConfig).IamFleetRole, "spotfleet.amazonaws.com", resource.SpotFleets.Name)
 	case *gen.CreateFlowLogsRequest:
 		r.passesRole(in.DeliverLogsPermissionArn, "vpc-flow-logs.amazonaws.com", "vpc-flow-log")
 		r.passesRole(in.DeliverCrossAccountRole, "delivery.logs.amazonaws.com", "vpc-flow-log")

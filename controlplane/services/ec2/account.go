@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -57,4 +58,15 @@ func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountA
 		}
 	}
 	return out, nil
+}
+
+// withRegion returns a copy of an account's settings by region, with the setting of one region replaced. It does not
+// store a zero setting.
+func withRegion[S comparable](all map[string]S, region string, setting S) map[string]S {
+	out := map[string]S{}
+	maps.Copy(out, all)
+	if out[region] = setting; setting == *new(S) {
+		delete(out, region)
+	}
+	return out
 }

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -177,7 +179,7 @@ func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityRe
 
 // activeReservation returns the caller's reservation, if it has not ended.
 func activeReservation(c *action.Call, id *string) (*model.CapacityReservation, error) {
-	row, err := resource.Require(c, resource.CapacityReservationKind, store.CapacityReservations, ptr.Val(id))
+	row, err := resource.CapacityReservations.Require(c, ptr.Val(id))
 	if err == nil && row.State != model.ReservationActive {
 		err = apierr.New("InvalidCapacityReservationState", "The Capacity Reservation '%s' is %s, not active.", row.ID, row.State)
 	}
@@ -192,43 +194,30 @@ func (a *API) cancelCapacityReservation(c *action.Call, in *gen.CancelCapacityRe
 	return &gen.CancelCapacityReservationResult{Return: new(true)}, lifecycle.EndReservation(c.Tx, row.ID, model.ReservationCancelled)
 }
 
-var capacityReservations = &resource.Listing[*model.CapacityReservation]{
-	Action: "DescribeCapacityReservations",
-	Kind:   resource.CapacityReservationKind,
-	Rows:   resource.OwnedRows(store.CapacityReservations),
-	Get:    resource.OwnedByID(store.CapacityReservations),
-	ID:     func(r *model.CapacityReservation) string { return r.ID },
-	Filters: wire.FilterTable[*model.CapacityReservation]{
-		Tags: func(r *model.CapacityReservation) map[string]string { return r.Tags },
-		Fields: map[string]func(*model.CapacityReservation) []string{
-			"availability-zone":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Zone) },
-			"end-date":                func(r *model.CapacityReservation) []string { return resource.TimeValue(endOf(r)) },
-			"end-date-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(endType(r)) },
-			"instance-match-criteria": func(r *model.CapacityReservation) []string { return resource.StringValue(r.Match) },
-			"instance-platform":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Platform) },
-			"instance-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(r.InstanceType) },
-			"outpost-arn":             resource.NoValue[*model.CapacityReservation],
-			"owner-id":                func(r *model.CapacityReservation) []string { return resource.StringValue(r.Account) },
-			"placement-group-arn":     resource.NoValue[*model.CapacityReservation],
-			"start-date":              func(r *model.CapacityReservation) []string { return resource.TimeValue(r.Created) },
-			"state":                   func(r *model.CapacityReservation) []string { return resource.StringValue(r.State) },
-			"tenancy":                 func(r *model.CapacityReservation) []string { return resource.StringValue(r.Tenancy) },
-		},
-	},
-	Limits: wire.PageLimits{Min: 1, Max: 1000},
-}
+var capacityReservations = resource.CapacityReservations.Listing("DescribeCapacityReservations", wire.PageLimits{Min: 1, Max: 1000},
+	resource.Fields[*model.CapacityReservation]{
+		"availability-zone":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Zone) },
+		"end-date":                func(r *model.CapacityReservation) []string { return resource.TimeValue(endOf(r)) },
+		"end-date-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(endType(r)) },
+		"instance-match-criteria": func(r *model.CapacityReservation) []string { return resource.StringValue(r.Match) },
+		"instance-platform":       func(r *model.CapacityReservation) []string { return resource.StringValue(r.Platform) },
+		"instance-type":           func(r *model.CapacityReservation) []string { return resource.StringValue(r.InstanceType) },
+		"outpost-arn":             resource.NoValue[*model.CapacityReservation],
+		"owner-id":                func(r *model.CapacityReservation) []string { return resource.StringValue(r.Account) },
+		"placement-group-arn":     resource.NoValue[*model.CapacityReservation],
+		"start-date":              func(r *model.CapacityReservation) []string { return resource.TimeValue(r.Created) },
+		"state":                   func(r *model.CapacityReservation) []string { return resource.StringValue(r.State) },
+		"tenancy":                 func(r *model.CapacityReservation) []string { return resource.StringValue(r.Tenancy) },
+	})
 
 func (a *API) describeCapacityReservations(c *action.Call, in *gen.DescribeCapacityReservationsRequest) (*gen.DescribeCapacityReservationsResult, error) {
-	rows, next, err := capacityReservations.Page(c, resource.Selection{IDs: in.CapacityReservationIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeCapacityReservationsResult{CapacityReservations: resource.Convert(rows, toCapacityReservation), NextToken: next}, nil
+	rows, next, err := capacityReservations.Page(c, in.CapacityReservationIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeCapacityReservationsResult{CapacityReservations: kit.Map(rows, toCapacityReservation), NextToken: next}, err
 }
 
 // getCapacityUsage says who uses a reservation: its owner alone, as none are shared.
 func (a *API) getCapacityUsage(c *action.Call, in *gen.GetCapacityReservationUsageRequest) (*gen.GetCapacityReservationUsageResult, error) {
-	row, err := resource.Require(c, resource.CapacityReservationKind, store.CapacityReservations, *in.CapacityReservationId)
+	row, err := resource.CapacityReservations.Require(c, *in.CapacityReservationId)
 	if err != nil {
 		return nil, err
 	}
@@ -268,9 +257,7 @@ func toCapacityReservation(r *model.CapacityReservation) *gen.CapacityReservatio
 		State: &r.State, StartDate: &r.Created, CreateDate: &r.Created, EndDateType: new(endType(r)), InstanceMatchCriteria: &r.Match, Tags: resource.TagsOrEmpty(r.Tags),
 		ReservationType: new("default"),
 	}
-	if end := endOf(r); !end.IsZero() {
-		out.EndDate = &end
-	}
+	out.EndDate = resource.NonZeroTime(endOf(r))
 	return out
 }
 
@@ -304,12 +291,7 @@ func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, r *
 			row.MemoryMiB == instanceType.MemoryMiB && (len(r.Zones) == 0 || slices.Contains(r.Zones, row.Zone))
 	}
 	add := func(row *model.CapacityReservation) {
-		hosts := make([]string, 0, len(row.Slots))
-		for h := range row.Slots {
-			hosts = append(hosts, h)
-		}
-		slices.Sort(hosts)
-		for _, h := range hosts {
+		for _, h := range slices.Sorted(maps.Keys(row.Slots)) {
 			r.Slots = append(r.Slots, scheduler.Slot{Reservation: row.ID, Host: h, Count: row.Slots[h]})
 		}
 	}

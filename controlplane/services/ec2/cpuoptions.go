@@ -98,9 +98,7 @@ func (a *API) cpuOptions(i *instanceRow) *gen.CpuOptions {
 
 func toCPUOptions(o model.CPUOptions) *gen.CpuOptions {
 	out := &gen.CpuOptions{CoreCount: new(int64(o.Cores)), ThreadsPerCore: new(int64(o.Threads))}
-	if o.Nested != "" {
-		out.NestedVirtualization = new(o.Nested)
-	}
+	out.NestedVirtualization = ptr.NonZero(o.Nested)
 	return out
 }
 

@@ -3,7 +3,6 @@ package ec2
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -57,10 +56,7 @@ func (a *API) modifyDefaultKey(c *action.Call, in *gen.ModifyEbsDefaultKmsKeyIdR
 
 // ebsDefaults are the caller's for new volumes in the region.
 func ebsDefaults(c *action.Call) model.EBSDefaults {
-	if account := store.Accounts.Get(c, c.Account); account != nil {
-		return account.EBS[c.Region]
-	}
-	return model.EBSDefaults{}
+	return callersAccount(c).EBS[c.Region]
 }
 
 // callersAccount returns a copy of the caller's account, to change a setting in.
@@ -76,15 +72,9 @@ func changeEBSDefaults(c *action.Call, change func(*model.EBSDefaults)) error {
 		return store.ErrUpgrading
 	}
 	next := callersAccount(c)
-	next.EBS = maps.Clone(next.EBS)
-	if next.EBS == nil {
-		next.EBS = map[string]model.EBSDefaults{}
-	}
 	d := next.EBS[c.Region]
 	change(&d)
-	if next.EBS[c.Region] = d; d == (model.EBSDefaults{}) {
-		delete(next.EBS, c.Region)
-	}
+	next.EBS = withRegion(next.EBS, c.Region, d)
 	return store.Accounts.Put(c.Tx, &next)
 }
 
@@ -150,12 +140,7 @@ func (a *API) dataKey(c *action.Call, k *model.KMSKey, from *model.Snapshot) ([]
 // blocks are sealed with, encrypted under that key. Both are empty if it is not.
 func SnapshotKey(c *action.Call, keys *seal.Keyring, on *bool, key *string) (arn string, data []byte, err error) {
 	a := &API{env: &kit.Env{Keys: keys}}
-	k, err := a.under(c, encryptionOf(on, key), nil, false)
-	if err != nil || k == nil {
-		return "", nil, err
-	}
-	data, err = a.dataKey(c, k, nil)
-	return k.ARN(), data, err
+	return a.newKey(c, encryptionOf(on, key), nil, false)
 }
 
 // namedKey returns a key of the caller's that encrypts.
@@ -198,4 +183,17 @@ func noSecrets(err error) error {
 		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "This cloud cannot encrypt at the moment. Its operator's log says why.").Because(err.Error())
 	}
 	return err
+}
+
+// newKey returns the ARN of the KMS key and the encrypted data key for a new volume or snapshot. Both are empty if it
+// is not encrypted. from is the snapshot that it is created from, or nil.
+func (a *API) newKey(c *action.Call, e encryption, from *model.Snapshot, copied bool) (arn string, data []byte, err error) {
+	k, err := a.under(c, e, from, copied)
+	if err != nil {
+		return "", nil, err
+	}
+	if data, err = a.dataKey(c, k, from); err != nil || k == nil {
+		return "", nil, err
+	}
+	return k.ARN(), data, nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -145,12 +146,9 @@ func (a *API) describeFastLaunches(c *action.Call, in *gen.DescribeFastLaunchIma
 			return nil, err
 		}
 	}
-	rows, next, err := fastLaunches.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
+	rows, next, err := fastLaunches.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
 	rows = slices.DeleteFunc(rows, func(f *model.FastLaunch) bool { return len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, f.Image) })
-	return &gen.DescribeFastLaunchImagesResult{FastLaunchImages: resource.Convert(rows, toFastLaunch), NextToken: next}, nil
+	return &gen.DescribeFastLaunchImagesResult{FastLaunchImages: kit.Map(rows, toFastLaunch), NextToken: next}, err
 }
 
 func toFastLaunch(f *model.FastLaunch) *gen.DescribeFastLaunchImagesSuccessItem {

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,11 +23,6 @@ const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
 
 // fleetTags name the fleet of an instance, by whether that is a Spot fleet.
 var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
-
-var fleets = resource.Type[model.Fleet, *model.Fleet]{
-	Name: "fleet", Kind: resource.FleetKind, Table: store.Fleets,
-	ID: func(f *model.Fleet) string { return f.ID }, Tags: func(f *model.Fleet) *model.Tags { return &f.Tags },
-}
 
 func (a *API) registerFleets(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateFleet", Mutates: true, Resource: "fleet", Partial: "no instance requirements, total prices or rebalancing"}, a.createFleet)
@@ -194,7 +190,7 @@ func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
 
 // describeFleets shows instant fleets only to who names them.
 func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.DescribeFleetsResult, error) {
-	list := fleets.Listing("DescribeFleets", wire.FilterTable[*model.Fleet]{Tags: func(f *model.Fleet) map[string]string { return f.Tags }, Fields: map[string]func(*model.Fleet) []string{
+	list := resource.Fleets.Listing("DescribeFleets", wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.Fleet]{
 		"fleet-state":     func(f *model.Fleet) []string { return resource.StringValue(fleetState(c, f)) },
 		"activity-status": func(f *model.Fleet) []string { return resource.StringValue(*toFleet(c, f).ActivityStatus) },
 		"excess-capacity-termination-policy": func(f *model.Fleet) []string {
@@ -204,12 +200,9 @@ func describeFleets(c *action.Call, in *gen.DescribeFleetsRequest) (*gen.Describ
 			return resource.BoolValue(ptr.Val(requestOf(f).ReplaceUnhealthyInstances))
 		},
 		"type": func(f *model.Fleet) []string { return resource.StringValue(*requestOf(f).Type) },
-	}}, wire.PageLimits{Min: 1, Max: 1000})
-	list.From, list.Rows = nil, func(c *action.Call) iter.Seq[*model.Fleet] {
-		return slices.Values(slices.DeleteFunc(slices.Collect(resource.OwnedRows(store.Fleets)(c)), func(f *model.Fleet) bool { return *requestOf(f).Type == "instant" }))
-	}
-	rows, next, err := list.Page(c, resource.Selection{IDs: in.FleetIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	return &gen.DescribeFleetsResult{Fleets: resource.Convert(rows, func(f *model.Fleet) *gen.FleetData { return toFleet(c, f) }), NextToken: next}, err
+	}).Where(func(f *model.Fleet) bool { return *requestOf(f).Type != "instant" })
+	rows, next, err := list.Page(c, in.FleetIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeFleetsResult{Fleets: kit.Map(rows, func(f *model.Fleet) *gen.FleetData { return toFleet(c, f) }), NextToken: next}, err
 }
 
 func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesRequest) (*gen.DescribeFleetInstancesResult, error) {
@@ -217,18 +210,20 @@ func describeFleetInstances(c *action.Call, in *gen.DescribeFleetInstancesReques
 	if err != nil {
 		return nil, err
 	}
-	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, resource.Selection{IDs: nil, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := activeInstances(c, "DescribeFleetInstances", f, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeFleetInstancesResult{FleetId: &f.ID, NextToken: next, ActiveInstances: rows}, err
 }
 
-func activeInstances(c *action.Call, name string, f *model.Fleet, which resource.Selection) ([]*gen.ActiveInstance, *string, error) {
+func activeInstances(
+	c *action.Call, name string, f *model.Fleet, filters []*gen.Filter, size *int64, token *string,
+) ([]*gen.ActiveInstance, *string, error) {
 	type member = model.FleetMember
 	members := slices.SortedFunc(slices.Values(living(c, f)), func(a, b member) int { return cmp.Compare(a.Instance, b.Instance) })
 	rows, next, err := (&resource.Listing[member]{
 		Action: name, Rows: func(*action.Call) iter.Seq[member] { return slices.Values(members) }, ID: func(m member) string { return m.Instance }, Limits: wire.PageLimits{Min: 1, Max: 1000},
 		Filters: wire.FilterTable[member]{Fields: map[string]func(member) []string{"instance-type": func(m member) []string { return resource.StringValue(m.Type) }}},
-	}).Page(c, which)
-	return resource.Convert(rows, func(m member) *gen.ActiveInstance {
+	}).Page(c, nil, filters, size, token)
+	return kit.Map(rows, func(m member) *gen.ActiveInstance {
 		out := &gen.ActiveInstance{InstanceId: &m.Instance, InstanceType: &m.Type}
 		if m.Spot {
 			out.SpotInstanceRequestId = &store.Instances.Get(c, m.Instance).Spot.Request

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -129,23 +130,14 @@ func hostState(r store.Reader, d *model.DedicatedHost) string {
 
 // boots yields what is on a Dedicated Host.
 func boots(r store.Reader, d *model.DedicatedHost) iter.Seq[*model.Boot] {
-	return func(yield func(*model.Boot) bool) {
-		if d.Host == "" {
-			return
-		}
-		for b := range store.Boots.By(r, "host", d.Host) {
-			if b.Phase < model.PhaseEnded && !yield(b) {
-				return
-			}
-		}
-	}
+	return resource.Where(store.Boots.By(r, "host", d.Host), func(b *model.Boot) bool { return d.Host != "" && b.Phase < model.PhaseEnded })
 }
 
 // each does something to each of some Dedicated Hosts, and says how it went.
 func each(c *action.Call, hostIDs []string, do func(*model.DedicatedHost) error) (done []string, failed []*gen.UnsuccessfulItem, err error) {
 	done, failed = []string{}, []*gen.UnsuccessfulItem{}
 	for _, id := range hostIDs {
-		d, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, id)
+		d, err := resource.DedicatedHosts.Require(c, id)
 		if err == nil {
 			err = do(d)
 		}
@@ -227,40 +219,21 @@ func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []s
 	return out
 }
 
-var dedicatedHosts = &resource.Listing[resource.RowWithReader[*model.DedicatedHost]]{
-	Action: "DescribeHosts",
-	Kind:   resource.DedicatedHostKind,
-	Rows:   resource.RowsWithReader(store.DedicatedHosts),
-	Get:    resource.RowWithReaderByID(store.DedicatedHosts),
-	ID:     func(d resource.RowWithReader[*model.DedicatedHost]) string { return d.Row.ID },
-	Filters: wire.FilterTable[resource.RowWithReader[*model.DedicatedHost]]{
-		Tags: func(d resource.RowWithReader[*model.DedicatedHost]) map[string]string { return d.Row.Tags },
-		Fields: map[string]func(resource.RowWithReader[*model.DedicatedHost]) []string{
-			"auto-placement": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
-				return resource.StringValue(d.Row.AutoPlacement)
-			},
-			"availability-zone": func(d resource.RowWithReader[*model.DedicatedHost]) []string { return resource.StringValue(d.Row.Zone) },
-			"client-token": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
-				return resource.StringValue(d.Row.ClientToken)
-			},
-			"host-reservation-id": resource.NoValue[resource.RowWithReader[*model.DedicatedHost]],
-			"instance-type": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
-				return resource.StringValue(d.Row.InstanceType)
-			},
-			"state": func(d resource.RowWithReader[*model.DedicatedHost]) []string {
-				return resource.StringValue(hostState(d.Reader, d.Row))
-			},
-		},
-	},
-	Limits: wire.PageLimits{Min: 5, Max: 500, NotWithIDs: "hostIds"},
-}
+type hostRow = resource.RowWithReader[*model.DedicatedHost]
+
+var dedicatedHosts = resource.DedicatedHosts.ListingWithReader("DescribeHosts", wire.PageLimits{Min: 5, Max: 500, NotWithIDs: "hostIds"},
+	resource.Fields[hostRow]{
+		"auto-placement":      func(d hostRow) []string { return resource.StringValue(d.Row.AutoPlacement) },
+		"availability-zone":   func(d hostRow) []string { return resource.StringValue(d.Row.Zone) },
+		"client-token":        func(d hostRow) []string { return resource.StringValue(d.Row.ClientToken) },
+		"host-reservation-id": resource.NoValue[hostRow],
+		"instance-type":       func(d hostRow) []string { return resource.StringValue(d.Row.InstanceType) },
+		"state":               func(d hostRow) []string { return resource.StringValue(hostState(d.Reader, d.Row)) },
+	})
 
 func (a *API) describeHosts(c *action.Call, in *gen.DescribeHostsRequest) (*gen.DescribeHostsResult, error) {
-	rows, next, err := dedicatedHosts.Page(c, resource.Selection{IDs: in.HostIds, Filters: in.Filter, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeHostsResult{Hosts: resource.Convert(rows, func(d resource.RowWithReader[*model.DedicatedHost]) *gen.Host { return a.toDedicatedHost(c, d.Row) }), NextToken: next}, nil
+	rows, next, err := dedicatedHosts.Page(c, in.HostIds, in.Filter, in.MaxResults, in.NextToken)
+	return &gen.DescribeHostsResult{Hosts: kit.Map(rows, func(d hostRow) *gen.Host { return a.toDedicatedHost(c, d.Row) }), NextToken: next}, err
 }
 
 func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host {
@@ -273,9 +246,7 @@ func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host 
 	if d.InstanceFamily != "" {
 		out.AllowsMultipleInstanceTypes = new("on")
 	}
-	if !d.Released.IsZero() {
-		out.ReleaseTime = &d.Released
-	}
+	out.ReleaseTime = resource.NonZeroTime(d.Released)
 	h, ok := lifecycle.View(c, c.Region, a.deps.Placement).Hosts.Get(d.Host)
 	if !ok {
 		return out

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -240,37 +241,18 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 	l := resource.Listing[*imageRow]{
 		Action: "DescribeImages", Kind: resource.ImageKind, ID: func(i *imageRow) string { return i.ID },
 		Filters: imageFilters, Limits: wire.PageLimits{Min: 1, Max: 1000},
-		Rows: func(c *action.Call) iter.Seq[*imageRow] {
-			return func(yield func(*imageRow) bool) {
-				for i := range imagesOf(c) {
-					if len(in.ImageIds) > 0 && !slices.Contains(in.ImageIds, i.ID) {
-						continue
-					}
-					if i.State == imageDisabled && !ptr.Val(in.IncludeDisabled) || i.Account != c.Account && !i.Deprecated.IsZero() && i.Deprecated.Before(c.Now()) && !ptr.Val(in.IncludeDeprecated) {
-						continue
-					}
-					if ownedByAny(c, i, in.Owners) && executableByAny(c, i, in.ExecutableUsers) && !yield(i) {
-						return
-					}
-				}
-			}
-		},
+		Rows: imagesOf,
 	}
-	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
+	wanted := func(i *imageRow) bool {
+		deprecated := i.Account != c.Account && !i.Deprecated.IsZero() && i.Deprecated.Before(c.Now())
+		if i.State == imageDisabled && !ptr.Val(in.IncludeDisabled) || deprecated && !ptr.Val(in.IncludeDeprecated) {
+			return false
+		}
+		named := len(in.ImageIds) == 0 || slices.Contains(in.ImageIds, i.ID)
+		return named && ownedByAny(c, i.Account, in.Owners) && executableByAny(c, i, in.ExecutableUsers)
 	}
-	out := &gen.DescribeImagesResult{Images: make([]*gen.Image, 0, len(rows)), NextToken: next}
-	for _, i := range rows {
-		out.Images = append(out.Images, toImage(i))
-	}
-	return out, nil
-}
-
-// ownedByAny reports whether an image is one of the owners': account ids, self, or an
-// alias of Amazon's, which has none here.
-func ownedByAny(c *action.Call, i *imageRow, owners []string) bool {
-	return len(owners) == 0 || slices.Contains(owners, i.Account) || i.Account == c.Account && slices.Contains(owners, "self")
+	rows, next, err := l.Where(wanted).Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeImagesResult{Images: kit.Map(rows, toImage), NextToken: next}, err
 }
 
 // executableByAny reports whether one of the users has launch permission by name, or
@@ -327,15 +309,9 @@ func toImage(i *imageRow) *gen.Image {
 		BootMode: ptr.NonZero(i.BootMode), Tags: resource.ToTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),
 		ImageAllowed: i.allowed, SourceImageId: ptr.NonZero(i.OfImage), SourceImageRegion: ptr.NonZero(i.OfRegion), SourceInstanceId: ptr.NonZero(i.OfInstance),
 	}
-	if i.Description != "" {
-		out.Description = &i.Description
-	}
-	if i.TPM != "" {
-		out.TpmSupport = &i.TPM
-	}
-	if i.IMDSSupport != "" {
-		out.ImdsSupport = &i.IMDSSupport
-	}
+	out.Description = ptr.NonZero(i.Description)
+	out.TpmSupport = ptr.NonZero(i.TPM)
+	out.ImdsSupport = ptr.NonZero(i.IMDSSupport)
 	return out
 }
 
@@ -366,12 +342,7 @@ func (a *API) describeImageAttribute(c *action.Call, in *gen.DescribeImageAttrib
 		return nil, err
 	}
 	out := &gen.ImageAttribute{ImageId: &i.ID}
-	value := func(s string) *gen.AttributeValue {
-		if s == "" {
-			return &gen.AttributeValue{}
-		}
-		return &gen.AttributeValue{Value: &s}
-	}
+	value := func(s string) *gen.AttributeValue { return &gen.AttributeValue{Value: ptr.NonZero(s)} }
 	switch *in.Attribute {
 	case "launchPermission":
 		out.LaunchPermissions = launchPermissions(i)
@@ -457,13 +428,10 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	if p := in.LaunchPermission; p != nil {
 		add, remove = p.Add, p.Remove
 	}
-	old := make([]*gen.LaunchPermission, 0, len(in.UserIds)+len(in.UserGroups))
-	for _, u := range in.UserIds {
-		old = append(old, &gen.LaunchPermission{UserId: &u})
-	}
-	for _, g := range in.UserGroups {
-		old = append(old, &gen.LaunchPermission{Group: &g})
-	}
+	old := slices.Concat(
+		kit.Map(in.UserIds, func(u string) *gen.LaunchPermission { return &gen.LaunchPermission{UserId: &u} }),
+		kit.Map(in.UserGroups, func(g string) *gen.LaunchPermission { return &gen.LaunchPermission{Group: &g} }),
+	)
 	switch op := ptr.Val(in.OperationType); {
 	case len(old) > 0 && op == "add":
 		add = append(add, old...)
@@ -517,24 +485,12 @@ func permissionChange(add, remove []*gen.LaunchPermission) (func(*model.Image), 
 		}
 	}
 	return func(i *model.Image) {
-		apply := func(all []*gen.LaunchPermission, on bool) {
-			for _, p := range all {
-				if p.Group != nil {
-					i.Public = on
-				}
-				if u := p.UserId; u != nil {
-					at, found := slices.BinarySearch(i.LaunchUsers, *u)
-					switch {
-					case on && !found:
-						i.LaunchUsers = slices.Insert(i.LaunchUsers, at, *u)
-					case !on && found:
-						i.LaunchUsers = slices.Delete(i.LaunchUsers, at, at+1)
-					}
-				}
-			}
+		for _, p := range add {
+			share(&i.Public, &i.LaunchUsers, p.Group, p.UserId, true)
 		}
-		apply(add, true)
-		apply(remove, false)
+		for _, p := range remove {
+			share(&i.Public, &i.LaunchUsers, p.Group, p.UserId, false)
+		}
 	}, nil
 }
 

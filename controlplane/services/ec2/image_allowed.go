@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -34,10 +35,7 @@ func (a *API) registerAllowedImages(r *wire.Registry[*action.Call]) {
 }
 
 func allowedImages(c *action.Call) model.AllowedImages {
-	if account := store.Accounts.Get(c, c.Account); account != nil {
-		return account.AllowedImages[c.Region]
-	}
-	return model.AllowedImages{}
+	return callersAccount(c).AllowedImages[c.Region]
 }
 
 func changeAllowedImages(c *action.Call, change func(*model.AllowedImages)) error {
@@ -95,7 +93,7 @@ func getAllowedImages(c *action.Call, _ *gen.GetAllowedImagesSettingsRequest) (*
 	settings := allowedImages(c)
 	return &gen.GetAllowedImagesSettingsResult{
 		State: new(cmp.Or(settings.State, "disabled")), ManagedBy: new("account"),
-		ImageCriteria: resource.Convert(settings.Criteria, func(k model.ImageCriterion) *gen.ImageCriterion {
+		ImageCriteria: kit.Map(settings.Criteria, func(k model.ImageCriterion) *gen.ImageCriterion {
 			out := &gen.ImageCriterion{ImageProviders: k.Providers, ImageNames: k.Names}
 			if k.MaxAge >= 0 {
 				out.CreationDateCondition = &gen.CreationDateCondition{MaximumDaysSinceCreated: &k.MaxAge}

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -24,11 +25,7 @@ func checkCopyImage(in *gen.CopyImageRequest) error {
 	if in.DestinationOutpostArn != nil {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: images on Outposts.")
 	}
-	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
-		return err
-	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
-	return err
+	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "image", "snapshot"))
 }
 
 // copyImage makes an image like another one that the caller may launch, which may be in another region. It has

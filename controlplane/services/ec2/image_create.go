@@ -1,6 +1,8 @@
 package ec2
 
 import (
+	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
@@ -36,11 +38,7 @@ func checkCreateImage(in *gen.CreateImageRequest) error {
 	if err := checkImageName(*in.Name); err != nil {
 		return err
 	}
-	if err := checkMappings(in.BlockDeviceMappings); err != nil {
-		return err
-	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "image", "snapshot")
-	return err
+	return cmp.Or(checkMappings(in.BlockDeviceMappings), resource.CheckTagSpecs(in.TagSpecifications, "image", "snapshot"))
 }
 
 // createImage makes an image of an instance's volumes, all as they are at one moment. The instance is rebooted for it, unless that
@@ -53,7 +51,7 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 	if err != nil {
 		return nil, err
 	}
-	i, err := resource.Require(c, resource.InstanceKind, store.Instances, *in.InstanceId)
+	i, err := resource.Instances.Require(c, *in.InstanceId)
 	if err != nil {
 		return nil, err
 	}

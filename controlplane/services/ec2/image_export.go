@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,17 +31,12 @@ func checkExportImage(in *gen.ExportImageRequest) error {
 	if err := cmp.Or(resource.CheckOneOf("DiskImageFormat", new(strings.ToUpper(*in.DiskImageFormat)), "VMDK", "RAW", "VHD", "QCOW2", "OVA"), checkSnapshotDescription(in.Description)); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "export-image-task")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "export-image-task")
 }
 
 // exportImage has a host write an image into a bucket.
 func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.ExportImageResult, error) {
 	if err := checkExportImage(in); err != nil {
-		return nil, err
-	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "export-image-task")
-	if err != nil {
 		return nil, err
 	}
 	i, err := ownImage(c, in.ImageId)
@@ -59,8 +55,9 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 	if err := a.moreImageTasks(c); err != nil {
 		return nil, err
 	}
+	tags := resource.NewTags(in.TagSpecifications, "export-image-task")
 	t := &model.ImageTask{
-		ID: ids.New(ids.ExportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["export-image-task"].Clone(),
+		ID: ids.New(ids.ExportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags,
 		Image: i.ID, Digest: i.Digest, Format: strings.ToUpper(*in.DiskImageFormat), Bucket: *in.S3ExportLocation.S3Bucket, Prefix: ptr.Val(in.S3ExportLocation.S3Prefix), Role: ptr.Or(in.RoleName, "vmimport"),
 	}
 	if t.Digest == "" {
@@ -83,11 +80,8 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 }
 
 func (a *API) describeExportImageTasks(c *action.Call, in *gen.DescribeExportImageTasksRequest) (*gen.DescribeExportImageTasksResult, error) {
-	rows, next, err := exportImageTasks.Page(c, resource.Selection{IDs: in.ExportImageTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeExportImageTasksResult{ExportImageTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, nil
+	rows, next, err := exportImageTasks.Page(c, in.ExportImageTaskIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeExportImageTasksResult{ExportImageTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, err
 }
 
 func toExportImageTask(r store.Reader, t *model.ImageTask) *gen.ExportImageTask {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -82,11 +83,7 @@ func checkImportSnapshot(in *gen.ImportSnapshotRequest) error {
 	if err := cmp.Or(checkSnapshotDescription(in.Description), checkSnapshotDescription(in.DiskContainer.Description)); err != nil {
 		return err
 	}
-	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
-		return err
-	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "import-snapshot-task")
-	return err
+	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "import-snapshot-task"))
 }
 
 // importSnapshot has a host make a snapshot of a disk in a file.
@@ -97,11 +94,8 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 	if err := a.moreImageTasks(c); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "import-snapshot-task")
-	if err != nil {
-		return nil, err
-	}
-	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["import-snapshot-task"].Clone(), State: model.TaskActive}
+	tags := resource.NewTags(in.TagSpecifications, "import-snapshot-task")
+	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags, State: model.TaskActive}
 	from, shown, err := a.disk(c, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
 	if err != nil {
 		return nil, err
@@ -179,8 +173,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 	); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "import-image-task")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "import-image-task")
 }
 
 // importedDevice is what a disk of an imported image is called.
@@ -199,16 +192,14 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 	if err := a.moreImageTasks(c); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "import-image-task")
-	if err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "import-image-task")
 	t := &model.ImageTask{
-		ID: ids.New(ids.ImportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags["import-image-task"].Clone(), State: model.TaskActive,
+		ID: ids.New(ids.ImportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags, State: model.TaskActive,
 		Arch: ptr.Or(in.Architecture, "x86_64"), BootMode: ptr.Val(in.BootMode), Platform: ptr.Or(in.Platform, "Linux"),
 	}
 	for i, d := range in.DiskContainers {
 		var shown model.TaskDisk
+		var err error
 		if d.SnapshotId != nil {
 			if shown, err = givenDisk(c, *d.SnapshotId); err != nil {
 				return nil, err
@@ -251,19 +242,13 @@ func givenDisk(c *action.Call, id string) (model.TaskDisk, error) {
 }
 
 func (a *API) describeImportImageTasks(c *action.Call, in *gen.DescribeImportImageTasksRequest) (*gen.DescribeImportImageTasksResult, error) {
-	rows, next, err := importImageTasks.Page(c, resource.Selection{IDs: in.ImportTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeImportImageTasksResult{ImportImageTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, nil
+	rows, next, err := importImageTasks.Page(c, in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeImportImageTasksResult{ImportImageTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, err
 }
 
 func (a *API) describeImportSnapshotTasks(c *action.Call, in *gen.DescribeImportSnapshotTasksRequest) (*gen.DescribeImportSnapshotTasksResult, error) {
-	rows, next, err := importSnapshotTasks.Page(c, resource.Selection{IDs: in.ImportTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: resource.Convert(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, nil
+	rows, next, err := importSnapshotTasks.Page(c, in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, err
 }
 
 func toUserBucket(d model.TaskDisk) *gen.UserBucketDetails {
@@ -282,19 +267,12 @@ func shownSnapshot(r store.Reader, d model.TaskDisk) (id *string, s *model.Snaps
 	return id, s
 }
 
-func imageSize(bytes int64) *float64 {
-	if bytes == 0 {
-		return nil
-	}
-	return new(float64(bytes))
-}
-
 func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapshotTask {
 	d := t.Disks[0]
 	progress, message := taskProgress(r, t)
 	id, s := shownSnapshot(r, d)
 	out := &gen.SnapshotTaskDetail{
-		Description: &d.Description, DiskImageSize: imageSize(d.Bytes), Encrypted: new(s != nil && s.KMSKey != ""), Format: ptr.NonZero(d.Format), Progress: progress, SnapshotId: id,
+		Description: &d.Description, DiskImageSize: ptr.NonZero(float64(d.Bytes)), Encrypted: new(s != nil && s.KMSKey != ""), Format: ptr.NonZero(d.Format), Progress: progress, SnapshotId: id,
 		Status: new(taskStatus(t)), StatusMessage: message, Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 	}
 	if s != nil {
@@ -312,7 +290,7 @@ func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask 
 	for _, d := range t.Disks {
 		id, s := shownSnapshot(r, d)
 		x := &gen.SnapshotDetail{
-			Description: ptr.NonZero(d.Description), DeviceName: &d.Device, DiskImageSize: imageSize(d.Bytes), Format: ptr.NonZero(d.Format), SnapshotId: id,
+			Description: ptr.NonZero(d.Description), DeviceName: &d.Device, DiskImageSize: ptr.NonZero(float64(d.Bytes)), Format: ptr.NonZero(d.Format), SnapshotId: id,
 			Status: new(taskStatus(t)), Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 		}
 		if id != nil {

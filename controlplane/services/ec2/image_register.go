@@ -49,9 +49,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if next.UefiData, err = uefiData(c, in.UefiData, next.BootMode); err != nil {
 		return nil, err
 	}
-	if s := store.Snapshots.Get(c, next.SnapshotID); s != nil {
-		next.Encrypted = s.KMSKey != ""
-	}
+	next.Encrypted = encryptedSnapshot(c, next.SnapshotID)
 	if next.Devices, err = imageDevices(c, in.BlockDeviceMappings, next.RootDevice); err != nil {
 		return nil, err
 	}

@@ -2,7 +2,6 @@ package ec2
 
 import (
 	"cmp"
-	"iter"
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -31,43 +30,11 @@ func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Mutates: true, Resource: "export-image-task"}, a.cancelExportTask)
 }
 
-// tasksOf yields the caller's tasks of a kind.
-func tasksOf(kind resource.IDKind) func(*action.Call) iter.Seq[*model.ImageTask] {
-	return func(c *action.Call) iter.Seq[*model.ImageTask] {
-		return func(yield func(*model.ImageTask) bool) {
-			for t := range resource.OwnedRows(store.ImageTasks)(c) {
-				if ids.Valid(kind.Prefix, t.ID) && !yield(t) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// taggedTasks is how the tags of a kind of tasks are read and written.
-func taggedTasks(resourceType string, kind resource.IDKind) resource.Taggable {
-	t := resource.TaggedTable(resourceType, kind, store.ImageTasks, func(r *model.ImageTask) string { return r.ID }, func(r *model.ImageTask) *model.Tags { return &r.Tags })
-	t.All = func(c *action.Call) iter.Seq2[string, model.Tags] {
-		return func(yield func(string, model.Tags) bool) {
-			for x := range tasksOf(kind)(c) {
-				if !yield(x.ID, x.Tags) {
-					return
-				}
-			}
-		}
-	}
-	return t
-}
-
 func taskListing(action string, kind resource.IDKind) *resource.Listing[*model.ImageTask] {
-	return &resource.Listing[*model.ImageTask]{
-		Action: action, Kind: kind, Rows: tasksOf(kind), Get: resource.OwnedByID(store.ImageTasks),
-		ID: func(t *model.ImageTask) string { return t.ID }, Limits: wire.PageLimits{Min: 1, Max: 1000},
-		Filters: wire.FilterTable[*model.ImageTask]{
-			Tags:   func(t *model.ImageTask) map[string]string { return t.Tags },
-			Fields: map[string]func(*model.ImageTask) []string{"task-state": func(t *model.ImageTask) []string { return resource.StringValue(taskStatus(t)) }},
-		},
-	}
+	all := resource.NewType("", kind, store.ImageTasks).Listing(action, wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.ImageTask]{
+		"task-state": func(t *model.ImageTask) []string { return resource.StringValue(taskStatus(t)) },
+	})
+	return all.Where(func(t *model.ImageTask) bool { return ids.Valid(kind.Prefix, t.ID) })
 }
 
 var (

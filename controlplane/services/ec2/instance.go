@@ -80,13 +80,7 @@ func (i *instanceRow) volumes() iter.Seq[*model.Volume] {
 }
 
 func instancesFrom(c *action.Call, id string) iter.Seq[*instanceRow] {
-	return func(yield func(*instanceRow) bool) {
-		for i := range resource.OwnedRowsFrom(store.Instances)(c, id) {
-			if !yield(newInstanceRow(c, i)) {
-				return
-			}
-		}
-	}
+	return resource.MapSeq(resource.OwnedRowsFrom(store.Instances)(c, id), func(i *model.Instance) *instanceRow { return newInstanceRow(c, i) })
 }
 
 var instanceListing = &resource.Listing[*instanceRow]{
@@ -108,15 +102,11 @@ var instanceListing = &resource.Listing[*instanceRow]{
 
 // getInstance returns the caller's instance.
 func getInstance(c *action.Call, id *string) (*instanceRow, error) {
-	rows, err := instanceListing.ByIDs(c, []string{ptr.Val(id)})
-	if err != nil {
-		return nil, err
-	}
-	return rows[0], nil
+	return instanceListing.One(c, ptr.Val(id))
 }
 
 func (a *API) describeInstances(c *action.Call, in *gen.DescribeInstancesRequest) (*gen.DescribeInstancesResult, error) {
-	rows, next, err := instanceListing.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := instanceListing.Page(c, in.InstanceIds, in.Filters, in.MaxResults, in.NextToken)
 	if err != nil {
 		return nil, err
 	}
@@ -292,9 +282,7 @@ func (a *API) getConsoleOutput(c *action.Call, in *gen.GetConsoleOutputRequest) 
 	if err != nil {
 		return nil, apierr.WithStatus(503, "Unavailable", "The console of instance '%s' cannot be read: %v", i.ID, err)
 	}
-	if len(data) > consoleBytes {
-		data = data[len(data)-consoleBytes:]
-	}
+	data = data[max(0, len(data)-consoleBytes):]
 	if !at.IsZero() {
 		out.Timestamp = &at
 	}
@@ -326,19 +314,9 @@ var creditFilters = wire.FilterTable[*instanceRow]{Fields: map[string]func(*inst
 // describeCredits shows the credit option of burstable instances: of the named ones, or
 // of those that differ from the usual.
 func (a *API) describeCredits(c *action.Call, in *gen.DescribeInstanceCreditSpecificationsRequest) (*gen.DescribeInstanceCreditSpecificationsResult, error) {
-	l := *instanceListing
+	l := instanceListing.Where(func(i *instanceRow) bool { return i.CreditSpec == creditUnlimited && i.state != model.StateTerminated })
 	l.Action, l.Filters, l.Limits.NotWithIDs = "DescribeInstanceCreditSpecifications", creditFilters, "instanceIds"
-	l.From = nil
-	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
-		return func(yield func(*instanceRow) bool) {
-			for i := range instanceListing.Rows(c) {
-				if i.CreditSpec == creditUnlimited && i.state != model.StateTerminated && !yield(i) {
-					return
-				}
-			}
-		}
-	}
-	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := l.Page(c, in.InstanceIds, in.Filters, in.MaxResults, in.NextToken)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -52,10 +53,7 @@ func (a *API) describeInstanceAttribute(c *action.Call, in *gen.DescribeInstance
 	case "rootDeviceName":
 		out.RootDeviceName = text(i.RootDevice)
 	case "blockDeviceMapping":
-		out.BlockDeviceMappings = []*gen.InstanceBlockDeviceMapping{}
-		for v := range i.volumes() {
-			out.BlockDeviceMappings = append(out.BlockDeviceMappings, toMapping(v))
-		}
+		out.BlockDeviceMappings = kit.Map(slices.Collect(i.volumes()), toMapping)
 	case "productCodes":
 		out.ProductCodes = []*gen.ProductCode{}
 	case "sourceDestCheck":
@@ -337,8 +335,6 @@ func (a *API) modifyMetadataOptions(c *action.Call, in *gen.ModifyInstanceMetada
 	}
 	next := *i.Instance
 	next.Metadata = withMetadata(next.Metadata, in.HttpTokens, in.HttpEndpoint, in.InstanceMetadataTags, in.HttpProtocolIpv6, in.HttpPutResponseHopLimit)
-	if err := store.Instances.Put(c.Tx, &next); err != nil {
-		return nil, err
-	}
-	return &gen.ModifyInstanceMetadataOptionsResult{InstanceId: &i.ID, InstanceMetadataOptions: metadataOptions(&next, "pending")}, nil
+	err = store.Instances.Put(c.Tx, &next)
+	return &gen.ModifyInstanceMetadataOptionsResult{InstanceId: &i.ID, InstanceMetadataOptions: metadataOptions(&next, "pending")}, err
 }

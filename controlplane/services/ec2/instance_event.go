@@ -35,13 +35,3 @@ func eventsOf(i *instanceRow) []*gen.InstanceStatusEvent {
 	}
 	return append(out, e)
 }
-
-// ofEvent makes a filter of a field of events.
-func ofEvent(field func(*gen.InstanceStatusEvent) []string) instanceField {
-	return func(i *instanceRow) (values []string) {
-		for _, e := range eventsOf(i) {
-			values = append(values, field(e)...)
-		}
-		return values
-	}
-}

@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -106,12 +107,7 @@ func instanceFields() map[string]instanceField {
 
 // whileNetworked is for what a terminated instance no longer shows.
 func whileNetworked(field instanceField) instanceField {
-	return func(i *instanceRow) []string {
-		if i.state == model.StateTerminated {
-			return nil
-		}
-		return field(i)
-	}
+	return resource.When(func(i *instanceRow) bool { return i.state != model.StateTerminated }, field)
 }
 
 func ofPrimary(field func(*model.Interface) []string) instanceField {
@@ -124,12 +120,7 @@ func ofPrimary(field func(*model.Interface) []string) instanceField {
 }
 
 func ofVolumes(field func(*model.Volume) []string) instanceField {
-	return func(i *instanceRow) (out []string) {
-		for v := range i.volumes() {
-			out = append(out, field(v)...)
-		}
-		return out
-	}
+	return resource.Each(func(i *instanceRow) []*model.Volume { return slices.Collect(i.volumes()) }, field)
 }
 
 func groupNames(i *instanceRow) []string {

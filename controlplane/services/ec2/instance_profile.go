@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -84,7 +85,7 @@ func associateProfile(c *action.Call, in *gen.AssociateIamInstanceProfileRequest
 }
 
 func replaceProfile(c *action.Call, in *gen.ReplaceIamInstanceProfileAssociationRequest) (*gen.ReplaceIamInstanceProfileAssociationResult, error) {
-	i, err := byProfileAssociation(c, ptr.Val(in.AssociationId))
+	i, err := profileListing.One(c, ptr.Val(in.AssociationId))
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +94,7 @@ func replaceProfile(c *action.Call, in *gen.ReplaceIamInstanceProfileAssociation
 }
 
 func disassociateProfile(c *action.Call, in *gen.DisassociateIamInstanceProfileRequest) (*gen.DisassociateIamInstanceProfileResult, error) {
-	i, err := byProfileAssociation(c, ptr.Val(in.AssociationId))
+	i, err := profileListing.One(c, ptr.Val(in.AssociationId))
 	if err != nil {
 		return nil, err
 	}
@@ -101,15 +102,6 @@ func disassociateProfile(c *action.Call, in *gen.DisassociateIamInstanceProfileR
 	row := *i.Instance
 	row.Profile = model.ProfileAssociation{}
 	return &gen.DisassociateIamInstanceProfileResult{IamInstanceProfileAssociation: out}, store.Instances.Put(c.Tx, &row)
-}
-
-// byProfileAssociation returns the caller's instance that has an association.
-func byProfileAssociation(c *action.Call, id string) (*instanceRow, error) {
-	rows, err := profileListing.ByIDs(c, []string{id})
-	if err != nil {
-		return nil, err
-	}
-	return rows[0], nil
 }
 
 // profileListing has the instances with a profile, by their associations.
@@ -142,13 +134,10 @@ var profileListing = &resource.Listing[*instanceRow]{
 }
 
 func describeProfiles(c *action.Call, in *gen.DescribeIamInstanceProfileAssociationsRequest) (*gen.DescribeIamInstanceProfileAssociationsResult, error) {
-	rows, next, err := profileListing.Page(c, resource.Selection{IDs: in.AssociationIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: resource.Convert(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
+	rows, next, err := profileListing.Page(c, in.AssociationIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: kit.Map(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
 		return toProfileAssociation(i.Instance, gen.IamInstanceProfileAssociationStateAssociated)
-	})}, nil
+	})}, err
 }
 
 func toProfileAssociation(i *model.Instance, state string) *gen.IamInstanceProfileAssociation {

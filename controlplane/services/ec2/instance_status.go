@@ -1,13 +1,14 @@
 package ec2
 
 import (
-	"iter"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -39,11 +40,11 @@ var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceFi
 	"operator.managed":             resource.ConstantValue[*instanceRow]("false"),
 	"attached-ebs-status.status":   func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).status) },
 
-	"event.code":                ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Code) }),
-	"event.description":         ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Description) }),
-	"event.instance-event-id":   ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.InstanceEventId) }),
-	"event.not-after":           ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotAfter)) }),
-	"event.not-before":          ofEvent(func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotBefore)) }),
+	"event.code":                resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Code) }),
+	"event.description":         resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Description) }),
+	"event.instance-event-id":   resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.InstanceEventId) }),
+	"event.not-after":           resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotAfter)) }),
+	"event.not-before":          resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.TimeValue(ptr.Val(e.NotBefore)) }),
 	"event.not-before-deadline": resource.NoValue[*instanceRow],
 	"operator.principal":        resource.NoValue[*instanceRow],
 }}
@@ -90,28 +91,10 @@ func instanceCheck(i *instanceRow) check {
 }
 
 func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceStatusRequest) (*gen.DescribeInstanceStatusResult, error) {
-	l := *statusListing
-	all := ptr.Val(in.IncludeAllInstances)
-	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
-		return func(yield func(*instanceRow) bool) {
-			for i := range statusListing.Rows(c) {
-				if (all || i.state == model.StateRunning) && !yield(i) {
-					return
-				}
-			}
-		}
-	}
-	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	out := &gen.DescribeInstanceStatusResult{InstanceStatuses: []*gen.InstanceStatus{}, NextToken: next}
-	for _, i := range rows {
-		if all || i.state == model.StateRunning {
-			out.InstanceStatuses = append(out.InstanceStatuses, toStatus(i))
-		}
-	}
-	return out, nil
+	wanted := func(i *instanceRow) bool { return ptr.Val(in.IncludeAllInstances) || i.state == model.StateRunning }
+	rows, next, err := statusListing.Where(wanted).Page(c, in.InstanceIds, in.Filters, in.MaxResults, in.NextToken)
+	rows = slices.DeleteFunc(rows, func(i *instanceRow) bool { return !wanted(i) }) // the request may have named them
+	return &gen.DescribeInstanceStatusResult{InstanceStatuses: kit.Map(rows, toStatus), NextToken: next}, err
 }
 
 func toStatus(i *instanceRow) *gen.InstanceStatus {
@@ -127,9 +110,7 @@ func (k check) shown() *gen.InstanceStatusSummary {
 		return out
 	}
 	d := &gen.InstanceStatusDetails{Name: new("reachability"), Status: &k.reachability}
-	if !k.since.IsZero() {
-		d.ImpairedSince = &k.since
-	}
+	d.ImpairedSince = resource.NonZeroTime(k.since)
 	out.Details = append(out.Details, d)
 	return out
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -104,21 +105,11 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 
 // withStore is a field that only types with an instance store have.
 func withStore(field typeField) typeField {
-	return func(t *InstanceType) []string {
-		if t.Store.Disks == 0 {
-			return nil
-		}
-		return field(t)
-	}
+	return resource.When(func(t *InstanceType) bool { return t.Store.Disks != 0 }, field)
 }
 
 func ebsRate(v func(EBSRate) float64) typeField {
-	return func(t *InstanceType) []string {
-		if t.EBS == (EBSRate{}) {
-			return nil
-		}
-		return []string{strconv.FormatFloat(v(t.EBS), 'g', -1, 64)}
-	}
+	return resource.When(func(t *InstanceType) bool { return t.EBS != EBSRate{} }, decimal(func(t *InstanceType) float64 { return v(t.EBS) }))
 }
 
 // ebsOptimized says whether the type has a rate for volumes of its own.
@@ -193,7 +184,7 @@ func (a *API) describeInstanceTypes(c *action.Call, in *gen.DescribeInstanceType
 		return (len(in.InstanceTypes) == 0 || slices.Contains(in.InstanceTypes, t.Name)) && match(t)
 	}
 	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, wanted)
-	return &gen.DescribeInstanceTypesResult{InstanceTypes: resource.Convert(rows, toType), NextToken: next}, nil
+	return &gen.DescribeInstanceTypesResult{InstanceTypes: kit.Map(rows, toType), NextToken: next}, nil
 }
 
 // toType shows a type with every structure filled in: clients look into them without
@@ -265,25 +256,16 @@ var offeringFilters = wire.FilterTable[offering]{Fields: map[string]func(offerin
 func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOfferingsRequest) (*gen.DescribeInstanceTypeOfferingsResult, error) {
 	kind := ptr.Or(in.LocationType, "region")
 	var locations []string
-	for _, r := range a.deps.Regions {
-		if r.Name != c.Region {
-			continue
-		}
-		switch kind {
-		case "region":
-			locations = append(locations, r.Name)
-		case "availability-zone":
-			for _, z := range r.Zones {
-				locations = append(locations, z.Name)
-			}
-		case "availability-zone-id":
-			for _, z := range r.Zones {
-				locations = append(locations, z.ID)
-			}
-		case "outpost":
-		default:
-			return nil, resource.CheckOneOf("locationType", &kind, "region", "availability-zone", "availability-zone-id", "outpost")
-		}
+	switch kind {
+	case "region":
+		locations = []string{c.Region}
+	case "availability-zone":
+		locations = a.zonesOf(c.Region)
+	case "availability-zone-id":
+		locations = kit.Map(ptr.Val(a.cloud.Region(c.Region)).Zones, func(z Zone) string { return z.ID })
+	case "outpost":
+	default:
+		return nil, resource.CheckOneOf("locationType", &kind, "region", "availability-zone", "availability-zone-id", "outpost")
 	}
 	match, err := offeringFilters.Compile(in.Filters)
 	if err != nil {
@@ -298,7 +280,7 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 	to := func(o offering) *gen.InstanceTypeOffering {
 		return &gen.InstanceTypeOffering{InstanceType: &o.kind, LocationType: &kind, Location: &o.location}
 	}
-	return &gen.DescribeInstanceTypeOfferingsResult{InstanceTypeOfferings: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.DescribeInstanceTypeOfferingsResult{InstanceTypeOfferings: kit.Map(rows, to), NextToken: next}, nil
 }
 
 // offerings yields all offerings, ascending by key.

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
@@ -100,7 +101,7 @@ func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFrom
 	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, func(t *InstanceType) bool {
 		return slices.Contains(in.ArchitectureTypes, t.Arch) && slices.Contains(in.VirtualizationTypes, "hvm") && t.meets(in.InstanceRequirements)
 	})
-	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: resource.Convert(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
+	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: kit.Map(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
 		return &gen.InstanceTypeInfoFromInstanceRequirements{InstanceType: &t.Name}
 	})}, nil
 }

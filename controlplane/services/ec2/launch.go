@@ -214,7 +214,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	}
 	tagged := []string{"instance", "volume", "network-interface"}
 	if in.InstanceMarketOptions != nil {
-		tagged = append(tagged, spotRequests.Name)
+		tagged = append(tagged, resource.SpotRequests.Name)
 	}
 	if l.tags, err = resource.ParseTagSpecs(in.TagSpecifications, tagged...); err != nil {
 		return nil, err

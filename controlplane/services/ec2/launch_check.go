@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"encoding/base64"
 	"strings"
 
@@ -89,16 +90,12 @@ func checkUserData(raw []byte) error {
 }
 
 func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
-	if err := resource.CheckOneOf("httpTokens", tokens, "optional", "required"); err != nil {
-		return err
-	}
-	if err := resource.CheckOneOf("httpEndpoint", endpoint, "enabled", "disabled"); err != nil {
-		return err
-	}
-	if err := resource.CheckOneOf("instanceMetadataTags", tags, "enabled", "disabled"); err != nil {
-		return err
-	}
-	if err := resource.CheckOneOf("httpProtocolIpv6", ipv6, "enabled", "disabled"); err != nil {
+	if err := cmp.Or(
+		resource.CheckOneOf("httpTokens", tokens, "optional", "required"),
+		resource.CheckOneOf("httpEndpoint", endpoint, "enabled", "disabled"),
+		resource.CheckOneOf("instanceMetadataTags", tags, "enabled", "disabled"),
+		resource.CheckOneOf("httpProtocolIpv6", ipv6, "enabled", "disabled"),
+	); err != nil {
 		return err
 	}
 	if hops != nil && (*hops < 1 || *hops > 64) {

@@ -58,7 +58,7 @@ func (n nic) addresses() int {
 func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (nic, error) {
 	n := nic{index: int(*s.DeviceIndex), groups: s.Groups, public: s.AssociatePublicIpAddress, text: ptr.Val(s.Description)}
 	if s.NetworkInterfaceId != nil {
-		eni, err := vpc.GetInterface(c, *s.NetworkInterfaceId)
+		eni, err := resource.Interfaces.Require(c, *s.NetworkInterfaceId)
 		if err != nil {
 			return n, err
 		}
@@ -69,7 +69,7 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 			return n, apierr.New("InvalidNetworkInterface.InUse", "Interface: [%s] in use.", eni.ID)
 		}
 		n.existing, n.delete = eni, ptr.Val(s.DeleteOnTermination)
-		n.subnet, err = vpc.GetSubnet(c, eni.Subnet)
+		n.subnet, err = resource.Subnets.Require(c, eni.Subnet)
 		return n, err
 	}
 	n.delete = ptr.Or(s.DeleteOnTermination, true)
@@ -78,7 +78,7 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 		return n, err
 	}
 	if s.SubnetId != nil {
-		if n.subnet, err = vpc.GetSubnet(c, *s.SubnetId); err != nil {
+		if n.subnet, err = resource.Subnets.Require(c, *s.SubnetId); err != nil {
 			return n, err
 		}
 	}

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -146,9 +147,9 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 		return invalid("Volume type %s cannot be used as a boot volume.", kind)
 	}
 	if kind == s.shape.Type && s.shape.IOPS > 0 { // the image's rates
-		rates.iops = orElse(rates.iops, s.shape.IOPS)
+		rates.iops = cmp.Or(rates.iops, new(int64(s.shape.IOPS)))
 		if volumeTypes[kind].throughput {
-			rates.throughput = orElse(rates.throughput, s.shape.ThroughputMiB)
+			rates.throughput = cmp.Or(rates.throughput, new(int64(s.shape.ThroughputMiB)))
 		}
 	}
 	s.delete = ptr.Or(e.DeleteOnTermination, s.delete)
@@ -157,13 +158,6 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 	}
 	s.shape, err = shapeOf(kind, size, rates)
 	return err
-}
-
-func orElse(p *int64, n int) *int64 {
-	if p != nil {
-		return p
-	}
-	return new(int64(n))
 }
 
 // checkMappings looks at what block device mappings say by themselves.
@@ -224,15 +218,9 @@ func (a *API) makeVolumes(c *action.Call, l *launch, i *model.Instance, host str
 		}
 		setShape(&v, s.shape)
 		of := store.Snapshots.Get(c, s.from.snapshot)
-		k, err := a.under(c, s.encryption, of, false)
-		if err != nil {
+		var err error
+		if v.KMSKey, v.DataKey, err = a.newKey(c, s.encryption, of, false); err != nil {
 			return err
-		}
-		if v.DataKey, err = a.dataKey(c, k, of); err != nil {
-			return err
-		}
-		if k != nil {
-			v.KMSKey = k.ARN()
 		}
 		if err := lifecycle.LaunchVolume(c.Tx, v, s.root); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -39,20 +40,11 @@ func (a *API) registerLaunchTemplates(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "GetLaunchTemplateData", Resource: "instance"}, a.getLaunchTemplateData)
 }
 
-var launchTemplates = resource.Type[model.LaunchTemplate, *model.LaunchTemplate]{
-	Name: "launch-template", Kind: resource.LaunchTemplateKind, Table: store.LaunchTemplates,
-	ID: func(t *model.LaunchTemplate) string { return t.ID }, Tags: func(t *model.LaunchTemplate) *model.Tags { return &t.Tags },
-}
-
-var templateListing = launchTemplates.Listing("DescribeLaunchTemplates",
-	wire.FilterTable[*model.LaunchTemplate]{
-		Fields: map[string]func(*model.LaunchTemplate) []string{
-			"create-time":          func(t *model.LaunchTemplate) []string { return resource.TimeValue(t.Created) },
-			"launch-template-name": func(t *model.LaunchTemplate) []string { return resource.StringValue(t.Name) },
-		},
-		Tags: func(t *model.LaunchTemplate) map[string]string { return t.Tags },
-	},
-	wire.PageLimits{Min: 1, Max: 200})
+var templateListing = resource.LaunchTemplates.Listing("DescribeLaunchTemplates", wire.PageLimits{Min: 1, Max: 200},
+	resource.Fields[*model.LaunchTemplate]{
+		"create-time":          func(t *model.LaunchTemplate) []string { return resource.TimeValue(t.Created) },
+		"launch-template-name": func(t *model.LaunchTemplate) []string { return resource.StringValue(t.Name) },
+	})
 
 func noTemplateNamed(name string) error {
 	return apierr.New("InvalidLaunchTemplateName.NotFoundException", "The specified launch template, with template name %s, does not exist.", apierr.Clip(name))
@@ -69,7 +61,7 @@ func findTemplate(c *action.Call, id, name *string) (*model.LaunchTemplate, erro
 	case id != nil && name != nil:
 		return nil, apierr.New("InvalidParameterCombination", "Specify either the launch template ID or the launch template name, not both.")
 	case id != nil:
-		return launchTemplates.Require(c, id)
+		return resource.LaunchTemplates.Require(c, ptr.Val(id))
 	case name != nil:
 		if t := templateNamed(c, *name); t != nil {
 			return t, nil
@@ -105,7 +97,7 @@ func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {
 	if !templateName.MatchString(ptr.Val(in.LaunchTemplateName)) {
 		return apierr.New("InvalidLaunchTemplateName.MalformedException", "A launch template name must be between 3 and 128 characters, and may contain letters, numbers, and the following characters: - ( ) . / _.")
 	}
-	if _, err := resource.ParseTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
+	if err := resource.CheckTagSpecs(in.TagSpecifications, "launch-template"); err != nil {
 		return err
 	}
 	return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
@@ -115,7 +107,7 @@ func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateR
 	if templateNamed(c, *in.LaunchTemplateName) != nil {
 		return nil, apierr.New("InvalidLaunchTemplateName.AlreadyExistsException", "Launch template name already in use.")
 	}
-	if err := a.cloud.CheckQuota(c, quotaTemplates, resource.Count(resource.OwnedRows(store.LaunchTemplates)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaTemplates, resource.LaunchTemplates.Count(c), 1); err != nil {
 		return nil, err
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "launch-template")
@@ -193,11 +185,8 @@ func (a *API) describeLaunchTemplates(c *action.Call, in *gen.DescribeLaunchTemp
 		}
 		wanted = append(wanted, t.ID)
 	}
-	rows, next, err := templateListing.Page(c, resource.Selection{IDs: wanted, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeLaunchTemplatesResult{LaunchTemplates: resource.Convert(rows, toLaunchTemplate), NextToken: next}, nil
+	rows, next, err := templateListing.Page(c, wanted, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeLaunchTemplatesResult{LaunchTemplates: kit.Map(rows, toLaunchTemplate), NextToken: next}, err
 }
 
 func toLaunchTemplate(t *model.LaunchTemplate) *gen.LaunchTemplate {
@@ -229,12 +218,8 @@ func (a *API) deleteLaunchTemplate(c *action.Call, in *gen.DeleteLaunchTemplateR
 	if err != nil {
 		return nil, err
 	}
-	var versions []string
 	for v := range store.LaunchTemplateVersions.By(c, "template", t.ID) {
-		versions = append(versions, v.ID)
-	}
-	for _, id := range versions {
-		if err := store.LaunchTemplateVersions.Delete(c.Tx, id); err != nil {
+		if err := store.LaunchTemplateVersions.Delete(c.Tx, v.ID); err != nil {
 			return nil, err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -133,7 +134,7 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 		out.SecurityGroupIds, out.SecurityGroups = nil, nil
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
-		return ptr.Val(s.ResourceType) == spotRequests.Name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
+		return ptr.Val(s.ResourceType) == resource.SpotRequests.Name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	out.LaunchTemplate = nil
@@ -214,10 +215,6 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 // userTagsOf are the tags that a user may set.
 func userTagsOf(all model.Tags) model.Tags {
 	out := all.Clone()
-	for k := range all {
-		if kit.ReservedTag(k) {
-			delete(out, k)
-		}
-	}
+	maps.DeleteFunc(out, func(key, _ string) bool { return kit.ReservedTag(key) })
 	return out
 }

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"errors"
 	"iter"
 	"maps"
@@ -174,13 +175,7 @@ func versionsOfAll(c *action.Call, versions []string) (iter.Seq[versionRow], str
 }
 
 func inOrder(rows map[string]versionRow) iter.Seq[versionRow] {
-	return func(yield func(versionRow) bool) {
-		for _, id := range slices.Sorted(maps.Keys(rows)) {
-			if !yield(rows[id]) {
-				return
-			}
-		}
-	}
+	return slices.Values(slices.SortedFunc(maps.Values(rows), func(x, y versionRow) int { return cmp.Compare(x.ID, y.ID) }))
 }
 
 // toVersion shows a version, if asked with the image that a parameter stands for today.

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -167,7 +168,7 @@ func (a *API) reconcileRequest(c *action.Call, r *model.SpotRequest) (time.Durat
 func (a *API) launchRequest(c *action.Call, r *model.SpotRequest) error {
 	in := unpacked[gen.RunInstancesRequest](r.Launch)
 	in.MinCount, in.MaxCount = new(int64(1)), new(int64(1))
-	c, err := a.env.ActFor(c.Context, c.Tx, r.Owned, r.ActsFor, r.ARNOf("ec2", spotRequests.Name+"/"+r.ID))
+	c, err := a.env.ActFor(c.Context, c.Tx, r.Owned, r.ActsFor, r.ARNOf("ec2", resource.SpotRequests.Name+"/"+r.ID))
 	if err != nil {
 		return err
 	}

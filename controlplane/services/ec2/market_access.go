@@ -22,9 +22,9 @@ const spotPrincipal = "spot.amazonaws.com"
 
 func fleetARN(f *model.Fleet) string {
 	if isSpotFleet(f.ID) {
-		return f.ARNOf("ec2", spotFleets.Name+"/"+f.ID)
+		return f.ARNOf("ec2", resource.SpotFleets.Name+"/"+f.ID)
 	}
-	return f.ARNOf("ec2", fleets.Name+"/"+f.ID)
+	return f.ARNOf("ec2", resource.Fleets.Name+"/"+f.ID)
 }
 
 // delegateFleet makes the caller the author of a fleet.
@@ -45,8 +45,7 @@ func (a *API) checkFleetLaunch(c *action.Call, l *launch) error {
 	in := *l.in
 	in.TagSpecifications = nil
 	for _, kind := range slices.Sorted(maps.Keys(l.tags)) {
-		own := l.tags[kind].Clone()
-		if maps.DeleteFunc(own, func(key, _ string) bool { return kit.ReservedTag(key) }); len(own) > 0 {
+		if own := userTagsOf(l.tags[kind]); len(own) > 0 {
 			in.TagSpecifications = append(in.TagSpecifications, &gen.TagSpecification{ResourceType: &kind, Tags: resource.ToTags(own)})
 		}
 	}

@@ -2,7 +2,6 @@ package ec2
 
 import (
 	"cmp"
-	"maps"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -11,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 const noPreference = "no-preference"
@@ -37,36 +37,24 @@ func (a *API) launchMetadata(c *action.Call, image *model.Image) model.MetadataO
 
 // metadataDefaults are what the caller's account prefers in the region.
 func metadataDefaults(c *action.Call) model.MetadataDefaults {
-	if account := store.Accounts.Get(c, c.Account); account != nil {
-		return account.Metadata[c.Region]
-	}
-	return model.MetadataDefaults{}
+	return callersAccount(c).Metadata[c.Region]
 }
 
 func (a *API) getMetadataDefaults(c *action.Call, _ *gen.GetInstanceMetadataDefaultsRequest) (*gen.GetInstanceMetadataDefaultsResult, error) {
-	d, out := metadataDefaults(c), &gen.InstanceMetadataDefaultsResponse{}
-	for _, s := range []struct {
-		have string
-		to   **string
-	}{{d.HTTPTokens, &out.HttpTokens}, {d.HTTPEndpoint, &out.HttpEndpoint}, {d.InstanceTags, &out.InstanceMetadataTags}} {
-		if s.have != "" {
-			*s.to = &s.have
-		}
-	}
-	if d.HopLimit != 0 {
-		out.HttpPutResponseHopLimit = new(int64(d.HopLimit))
+	d := metadataDefaults(c)
+	out := &gen.InstanceMetadataDefaultsResponse{
+		HttpTokens: ptr.NonZero(d.HTTPTokens), HttpEndpoint: ptr.NonZero(d.HTTPEndpoint),
+		InstanceMetadataTags: ptr.NonZero(d.InstanceTags), HttpPutResponseHopLimit: ptr.NonZero(int64(d.HopLimit)),
 	}
 	return &gen.GetInstanceMetadataDefaultsResult{AccountLevel: out}, nil
 }
 
 func checkMetadataDefaults(in *gen.ModifyInstanceMetadataDefaultsRequest) error {
-	if err := resource.CheckOneOf("httpTokens", in.HttpTokens, "optional", "required", noPreference); err != nil {
-		return err
-	}
-	if err := resource.CheckOneOf("httpEndpoint", in.HttpEndpoint, "enabled", "disabled", noPreference); err != nil {
-		return err
-	}
-	if err := resource.CheckOneOf("instanceMetadataTags", in.InstanceMetadataTags, "enabled", "disabled", noPreference); err != nil {
+	if err := cmp.Or(
+		resource.CheckOneOf("httpTokens", in.HttpTokens, "optional", "required", noPreference),
+		resource.CheckOneOf("httpEndpoint", in.HttpEndpoint, "enabled", "disabled", noPreference),
+		resource.CheckOneOf("instanceMetadataTags", in.InstanceMetadataTags, "enabled", "disabled", noPreference),
+	); err != nil {
 		return err
 	}
 	if hops := in.HttpPutResponseHopLimit; hops != nil && *hops != -1 && (*hops < 1 || *hops > 64) {
@@ -96,12 +84,6 @@ func (a *API) modifyMetadataDefaults(c *action.Call, in *gen.ModifyInstanceMetad
 		d.HopLimit = int(max(*hops, 0))
 	}
 	next := *store.Accounts.Get(c, c.Account)
-	if next.Metadata = maps.Clone(next.Metadata); next.Metadata == nil {
-		next.Metadata = map[string]model.MetadataDefaults{}
-	}
-	next.Metadata[c.Region] = d
-	if d == (model.MetadataDefaults{}) {
-		delete(next.Metadata, c.Region)
-	}
+	next.Metadata = withRegion(next.Metadata, c.Region, d)
 	return &gen.ModifyInstanceMetadataDefaultsResult{Return: new(true)}, store.Accounts.Put(c.Tx, &next)
 }

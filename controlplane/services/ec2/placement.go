@@ -62,16 +62,14 @@ func (a *API) resolvePlacement(c *action.Call, l *launch) (p model.Placement, er
 // checkPlacement checks the parts of a placement against each other.
 func checkPlacement(c *action.Call, p *model.Placement) error {
 	if p.HostID != "" {
-		d, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, p.HostID)
+		d, err := resource.DedicatedHosts.Require(c, p.HostID)
 		switch {
 		case err != nil:
 			return err
 		case hostState(c, d) != "available":
 			return apierr.New("InvalidHostState", "The Dedicated Host '%s' is %s, not available.", d.ID, hostState(c, d))
 		}
-		if p.Tenancy == "" {
-			p.Tenancy = resource.TenancyHost
-		}
+		p.Tenancy = cmp.Or(p.Tenancy, resource.TenancyHost)
 	}
 	if p.Tenancy != resource.TenancyHost && (p.HostID != "" || p.Affinity == "host") {
 		return apierr.New("InvalidParameterCombination", "A host ID and affinity need the tenancy 'host', not '%s'.", tenancy(*p))
@@ -139,7 +137,7 @@ func (a *API) modifyInstancePlacement(c *action.Call, in *gen.ModifyInstancePlac
 		return nil, err
 	}
 	if in.HostId != nil {
-		if _, err := resource.Require(c, resource.DedicatedHostKind, store.DedicatedHosts, *in.HostId); err != nil {
+		if _, err := resource.DedicatedHosts.Require(c, *in.HostId); err != nil {
 			return nil, err
 		}
 	}
@@ -211,9 +209,7 @@ func toPlacement(i *instanceRow) *gen.Placement {
 	}
 	if g := store.PlacementGroups.Get(i.r, p.GroupID); g != nil {
 		out.GroupName, out.GroupId = &g.Name, &g.ID
-		if p.Partition != 0 {
-			out.PartitionNumber = new(int64(p.Partition))
-		}
+		out.PartitionNumber = ptr.NonZero(int64(p.Partition))
 	}
 	return out
 }
@@ -231,12 +227,8 @@ func onDedicatedHost(i *instanceRow) string {
 // placementFields are the filters of DescribeInstances on all this.
 func placementFields() map[string]instanceField {
 	hosted := func(v func(*instanceRow) string) instanceField {
-		return func(i *instanceRow) []string {
-			if i.Placement.Tenancy != resource.TenancyHost {
-				return nil
-			}
-			return resource.StringValue(v(i))
-		}
+		onHost := func(i *instanceRow) bool { return i.Placement.Tenancy == resource.TenancyHost }
+		return resource.When(onHost, func(i *instanceRow) []string { return resource.StringValue(v(i)) })
 	}
 	return map[string]instanceField{
 		"tenancy":  func(i *instanceRow) []string { return resource.StringValue(tenancy(i.Placement)) },
@@ -273,11 +265,5 @@ func both(a, b []string) []string {
 	case b == nil:
 		return a
 	}
-	out := []string{}
-	for _, x := range a {
-		if slices.Contains(b, x) {
-			out = append(out, x)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(a), func(host string) bool { return !slices.Contains(b, host) })
 }

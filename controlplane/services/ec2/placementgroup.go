@@ -176,8 +176,6 @@ func toPlacementGroup(g *model.PlacementGroup) *gen.PlacementGroup {
 		GroupId: &g.ID, GroupName: &g.Name, State: new("available"), Strategy: &g.Strategy, GroupArn: new(groupARN(g)),
 		SpreadLevel: ptr.NonZero(g.SpreadLevel), Tags: resource.TagsOrEmpty(g.Tags),
 	}
-	if g.Partitions > 0 {
-		out.PartitionCount = new(int64(g.Partitions))
-	}
+	out.PartitionCount = ptr.NonZero(int64(g.Partitions))
 	return out
 }

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -43,12 +44,7 @@ var vcpuClasses = []vcpuClass{
 }
 
 func (k *vcpuClass) has(instanceType string) bool {
-	for _, f := range k.families {
-		if strings.HasPrefix(instanceType, f) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(k.families, func(family string) bool { return strings.HasPrefix(instanceType, family) })
 }
 
 func classOf(instanceType string) *vcpuClass {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -32,13 +33,7 @@ func binListing[R any](listed string, kind resource.IDKind, t *store.Table[R], i
 	return &resource.Listing[*R]{
 		Action: listed, Kind: kind, ID: id, Limits: wire.PageLimits{Min: 5, Max: 1000},
 		Rows: func(c *action.Call) iter.Seq[*R] {
-			return func(yield func(*R) bool) {
-				for r := range t.By(c, "binned", store.InBin) {
-					if own(c, r) && !yield(r) {
-						return
-					}
-				}
-			}
+			return resource.Where(t.By(c, "binned", store.InBin), func(r *R) bool { return own(c, r) })
 		},
 		Get: func(c *action.Call, id string) (*R, bool) { r := t.Get(c, id); return r, own(c, r) },
 	}
@@ -49,30 +44,24 @@ var (
 		func(s *model.Snapshot) model.Owned { return s.Owned }, func(s *model.Snapshot) model.Bin { return s.Bin })
 	binnedImages = binListing("ListImagesInRecycleBin", resource.ImageKind, store.Images, func(i *model.Image) string { return i.ID },
 		func(i *model.Image) model.Owned { return i.Owned }, func(i *model.Image) model.Bin { return i.Bin })
-	binnedVolumes = binListing("ListVolumesInRecycleBin", resource.VolumeKind, store.Volumes, volumes.ID,
+	binnedVolumes = binListing("ListVolumesInRecycleBin", resource.VolumeKind, store.Volumes, resource.Volumes.ID,
 		func(v *model.Volume) model.Owned { return v.Owned }, func(v *model.Volume) model.Bin { return v.Bin })
 )
 
 func listBinnedSnapshots(c *action.Call, in *gen.ListSnapshotsInRecycleBinRequest) (*gen.ListSnapshotsInRecycleBinResult, error) {
-	rows, next, err := binnedSnapshots.Page(c, resource.Selection{IDs: in.SnapshotIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.ListSnapshotsInRecycleBinResult{Snapshots: resource.Convert(rows, func(s *model.Snapshot) *gen.SnapshotRecycleBinInfo {
+	rows, next, err := binnedSnapshots.Page(c, in.SnapshotIds, nil, in.MaxResults, in.NextToken)
+	return &gen.ListSnapshotsInRecycleBinResult{Snapshots: kit.Map(rows, func(s *model.Snapshot) *gen.SnapshotRecycleBinInfo {
 		return &gen.SnapshotRecycleBinInfo{SnapshotId: &s.ID, RecycleBinEnterTime: &s.Bin.Entered, RecycleBinExitTime: &s.Bin.Leaves, Description: &s.Description, VolumeId: &s.Volume}
-	}), NextToken: next}, nil
+	}), NextToken: next}, err
 }
 
 func restoreBinnedSnapshot(c *action.Call, in *gen.RestoreSnapshotFromRecycleBinRequest) (*gen.RestoreSnapshotFromRecycleBinResult, error) {
 	if in.SnapshotId == nil {
 		return nil, resource.MissingParameter("snapshotId")
 	}
-	if err := resource.SnapshotKind.Check(*in.SnapshotId); err != nil {
+	s, err := binnedSnapshots.One(c, *in.SnapshotId)
+	if err != nil {
 		return nil, err
-	}
-	s, ok := binnedSnapshots.Get(c, *in.SnapshotId)
-	if !ok {
-		return nil, resource.SnapshotKind.NotFound(*in.SnapshotId)
 	}
 	next := *s
 	next.Bin = model.Bin{}
@@ -84,13 +73,10 @@ func restoreBinnedSnapshot(c *action.Call, in *gen.RestoreSnapshotFromRecycleBin
 }
 
 func listBinnedImages(c *action.Call, in *gen.ListImagesInRecycleBinRequest) (*gen.ListImagesInRecycleBinResult, error) {
-	rows, next, err := binnedImages.Page(c, resource.Selection{IDs: in.ImageIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.ListImagesInRecycleBinResult{Images: resource.Convert(rows, func(i *model.Image) *gen.ImageRecycleBinInfo {
+	rows, next, err := binnedImages.Page(c, in.ImageIds, nil, in.MaxResults, in.NextToken)
+	return &gen.ListImagesInRecycleBinResult{Images: kit.Map(rows, func(i *model.Image) *gen.ImageRecycleBinInfo {
 		return &gen.ImageRecycleBinInfo{ImageId: &i.ID, Name: &i.Name, Description: &i.Description, RecycleBinEnterTime: &i.Bin.Entered, RecycleBinExitTime: &i.Bin.Leaves}
-	}), NextToken: next}, nil
+	}), NextToken: next}, err
 }
 
 func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinRequest) (*gen.RestoreImageFromRecycleBinResult, error) {
@@ -119,25 +105,22 @@ func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinReques
 }
 
 func listBinnedVolumes(c *action.Call, in *gen.ListVolumesInRecycleBinRequest) (*gen.ListVolumesInRecycleBinResult, error) {
-	rows, next, err := binnedVolumes.Page(c, resource.Selection{IDs: in.VolumeIds, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.ListVolumesInRecycleBinResult{Volumes: resource.Convert(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
+	rows, next, err := binnedVolumes.Page(c, in.VolumeIds, nil, in.MaxResults, in.NextToken)
+	return &gen.ListVolumesInRecycleBinResult{Volumes: kit.Map(rows, func(v *model.Volume) *gen.VolumeRecycleBinInfo {
 		shown := toVolume(v)
 		return &gen.VolumeRecycleBinInfo{
 			VolumeId: &v.ID, VolumeType: &v.Type, State: shown.State, Size: shown.Size, Iops: shown.Iops, Throughput: shown.Throughput, AvailabilityZone: &v.Zone,
 			SnapshotId: shown.SnapshotId, CreateTime: &v.Created, RecycleBinEnterTime: &v.Bin.Entered, RecycleBinExitTime: &v.Bin.Leaves,
 		}
-	}), NextToken: next}, nil
+	}), NextToken: next}, err
 }
 
 func restoreBinnedVolume(c *action.Call, in *gen.RestoreVolumeFromRecycleBinRequest) (*gen.RestoreVolumeFromRecycleBinResult, error) {
-	found, err := binnedVolumes.ByIDs(c, []string{*in.VolumeId})
+	found, err := binnedVolumes.One(c, *in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
-	next := *found[0]
+	next := *found
 	next.Bin = model.Bin{}
 	return &gen.RestoreVolumeFromRecycleBinResult{Return: yes}, store.Volumes.Put(c.Tx, &next)
 }

@@ -78,10 +78,7 @@ func (a *API) describeAvailabilityZones(c *action.Call, in *gen.DescribeAvailabi
 	if err != nil {
 		return nil, err
 	}
-	var zones []Zone
-	if r := a.cloud.Region(c.Region); r != nil {
-		zones = r.Zones
-	}
+	zones := ptr.Val(a.cloud.Region(c.Region)).Zones
 	if err := unknownZones(in.ZoneNames, zones, func(z Zone) string { return z.Name }); err != nil {
 		return nil, err
 	}

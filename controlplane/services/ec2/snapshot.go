@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -47,8 +48,7 @@ func checkCreateSnapshot(in *gen.CreateSnapshotRequest) error {
 	if in.OutpostArn != nil {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: snapshots on Outposts.")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "snapshot")
 }
 
 func checkSnapshotDescription(d *string) error {
@@ -62,18 +62,15 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 	if err := checkCreateSnapshot(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
-	if err != nil {
-		return nil, err
-	}
-	v, err := resource.Require(c, resource.VolumeKind, store.Volumes, *in.VolumeId)
+	v, err := resource.Volumes.Require(c, *in.VolumeId)
 	if err != nil {
 		return nil, err
 	}
 	if err := a.moreSnapshots(c, 1); err != nil {
 		return nil, err
 	}
-	s, err := beginSnapshot(c, v, model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone()})
+	tags := resource.NewTags(in.TagSpecifications, "snapshot")
+	s, err := beginSnapshot(c, v, model.Snapshot{Description: ptr.Val(in.Description), Tags: tags})
 	if err != nil {
 		return nil, err
 	}
@@ -192,7 +189,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 var snapshotListing = &resource.Listing[*model.Snapshot]{
 	Action: "DescribeSnapshots",
 	Kind:   resource.SnapshotKind,
-	Rows:   snapshots,
+	Rows:   visibleSnapshots,
 	Get:    visibleSnapshot,
 	ID:     func(s *model.Snapshot) string { return s.ID },
 	Limits: wire.PageLimits{Min: 5, Max: 1000},
@@ -254,21 +251,11 @@ func importedSnapshot(r store.Reader, i *model.Image) *model.Snapshot {
 }
 
 func (a *API) describeSnapshots(c *action.Call, in *gen.DescribeSnapshotsRequest) (*gen.DescribeSnapshotsResult, error) {
-	l := *snapshotListing
-	l.Rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
-		return func(yield func(*model.Snapshot) bool) {
-			for s := range visibleSnapshots(c) {
-				if ownedByOne(c, s, in.OwnerIds) && restorableByOne(c, s, in.RestorableByUserIds) && !yield(s) {
-					return
-				}
-			}
-		}
-	}
-	rows, next, err := l.Page(c, resource.Selection{IDs: in.SnapshotIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeSnapshotsResult{Snapshots: resource.Convert(rows, toSnapshot), NextToken: next}, nil
+	l := snapshotListing.Where(func(s *model.Snapshot) bool {
+		return ownedByAny(c, s.Account, in.OwnerIds) && restorableByOne(c, s, in.RestorableByUserIds)
+	})
+	rows, next, err := l.Page(c, in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSnapshotsResult{Snapshots: kit.Map(rows, toSnapshot), NextToken: next}, err
 }
 
 func toSnapshot(s *model.Snapshot) *gen.Snapshot {
@@ -276,6 +263,6 @@ func toSnapshot(s *model.Snapshot) *gen.Snapshot {
 	return &gen.Snapshot{
 		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
 		StartTime: &s.Created, State: new(string(state)), StateMessage: ptr.NonZero(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
-		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: timeOrNil(s.Tier.Until), Tags: resource.ToTags(s.Tags),
+		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: resource.NonZeroTime(s.Tier.Until), Tags: resource.ToTags(s.Tags),
 	}
 }

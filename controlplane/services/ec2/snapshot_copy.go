@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -25,20 +26,12 @@ func checkCopySnapshot(in *gen.CopySnapshotRequest) error {
 	if err := checkSnapshotDescription(in.Description); err != nil {
 		return err
 	}
-	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
-		return err
-	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
-	return err
+	return cmp.Or(checkEncryption(in.Encrypted, in.KmsKeyId), resource.CheckTagSpecs(in.TagSpecifications, "snapshot"))
 }
 
 // copySnapshot makes a snapshot of another one that the account may use, which may be in another region.
 func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.CopySnapshotResult, error) {
 	if err := checkCopySnapshot(in); err != nil {
-		return nil, err
-	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
-	if err != nil {
 		return nil, err
 	}
 	if err := resource.SnapshotKind.Check(*in.SourceSnapshotId); err != nil {
@@ -59,7 +52,8 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	if err := a.moreSnapshots(c, 1); err != nil {
 		return nil, err
 	}
-	s, err := a.copyOf(c, of, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone()})
+	tags := resource.NewTags(in.TagSpecifications, "snapshot")
+	s, err := a.copyOf(c, of, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: ptr.Val(in.Description), Tags: tags})
 	if errors.Is(err, lifecycle.ErrNoRepository) {
 		return nil, apierr.New("Unsupported", "There can be no copy of the snapshot '%s': no host that is up reaches it.", of.ID)
 	} else if err != nil {
@@ -71,15 +65,9 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 
 // copyOf has a copy made for the caller. One under another key than its source's has blocks of its own.
 func (a *API) copyOf(c *action.Call, of *model.Snapshot, e encryption, s model.Snapshot) (*model.Snapshot, error) {
-	k, err := a.under(c, e, of, true)
-	if err != nil {
+	var err error
+	if s.KMSKey, s.Key, err = a.newKey(c, e, of, true); err != nil {
 		return nil, err
-	}
-	if s.Key, err = a.dataKey(c, k, of); err != nil {
-		return nil, err
-	}
-	if k != nil {
-		s.KMSKey = k.ARN()
 	}
 	s.Owned = c.Owner()
 	return lifecycle.CopySnapshot(c.Tx, of, s)

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -137,14 +138,6 @@ type fastRestore struct {
 }
 
 func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotRestoresRequest) (*gen.DescribeFastSnapshotRestoresResult, error) {
-	zoneID := func(name string) string {
-		for _, z := range a.cloud.Region(c.Region).Zones {
-			if z.Name == name {
-				return z.ID
-			}
-		}
-		return ""
-	}
 	l := resource.Listing[fastRestore]{
 		Action: "DescribeFastSnapshotRestores", Kind: resource.SnapshotKind, ID: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, Limits: wire.PageLimits{Min: 1, Max: 200},
 		Rows: func(c *action.Call) iter.Seq[fastRestore] {
@@ -160,21 +153,18 @@ func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotR
 		},
 		Filters: wire.FilterTable[fastRestore]{Fields: map[string]func(fastRestore) []string{
 			"availability-zone":    func(f fastRestore) []string { return resource.StringValue(f.zone) },
-			"availability-zone-id": func(f fastRestore) []string { return resource.StringValue(zoneID(f.zone)) },
+			"availability-zone-id": func(f fastRestore) []string { return resource.StringValue(model.ZoneID(f.zone)) },
 			"owner-id":             func(f fastRestore) []string { return resource.StringValue(f.Account) },
 			"snapshot-id":          func(f fastRestore) []string { return resource.StringValue(f.ID) },
 			"state":                resource.ConstantValue[fastRestore]("enabled"),
 		}},
 	}
-	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeFastSnapshotRestoresResult{FastSnapshotRestores: resource.Convert(rows, func(f fastRestore) *gen.DescribeFastSnapshotRestoreSuccessItem {
+	rows, next, err := l.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeFastSnapshotRestoresResult{FastSnapshotRestores: kit.Map(rows, func(f fastRestore) *gen.DescribeFastSnapshotRestoreSuccessItem {
 		since := f.FastRestores[f.zone]
 		return &gen.DescribeFastSnapshotRestoreSuccessItem{
 			SnapshotId: &f.ID, AvailabilityZone: &f.zone, State: new("enabled"), StateTransitionReason: new(fastRestoreReason), OwnerId: &f.Account,
 			EnablingTime: &since, OptimizingTime: &since, EnabledTime: &since,
 		}
-	}), NextToken: next}, nil
+	}), NextToken: next}, err
 }

@@ -1,13 +1,14 @@
 package ec2
 
 import (
-	"iter"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -100,26 +101,16 @@ func unlockSnapshot(c *action.Call, in *gen.UnlockSnapshotRequest) (*gen.UnlockS
 func lockInfo(s *model.Snapshot, now time.Time) *gen.LockedSnapshotsInfo {
 	begins, ends := s.LockSpan()
 	out := &gen.LockedSnapshotsInfo{
-		OwnerId: &s.Account, SnapshotId: &s.ID, LockState: new(s.LockState(now)), CoolOffPeriodExpiresOn: timeOrNil(s.Lock.CoolOffEnd),
-		LockCreatedOn: &s.Lock.Created, LockDurationStartTime: timeOrNil(begins), LockExpiresOn: timeOrNil(ends),
+		OwnerId: &s.Account, SnapshotId: &s.ID, LockState: new(s.LockState(now)), CoolOffPeriodExpiresOn: resource.NonZeroTime(s.Lock.CoolOffEnd),
+		LockCreatedOn: &s.Lock.Created, LockDurationStartTime: resource.NonZeroTime(begins), LockExpiresOn: resource.NonZeroTime(ends),
 	}
-	if s.Lock.CoolOff > 0 {
-		out.CoolOffPeriod = new(int64(s.Lock.CoolOff))
-	}
+	out.CoolOffPeriod = ptr.NonZero(int64(s.Lock.CoolOff))
 	if days := s.Lock.Days; days > 0 {
 		out.LockDuration = new(int64(days))
 	} else if !begins.IsZero() {
 		out.LockDuration = new(int64(ends.Sub(begins).Round(24*time.Hour) / (24 * time.Hour)))
 	}
 	return out
-}
-
-// timeOrNil is a time for an answer, which lacks it if it is zero.
-func timeOrNil(t time.Time) *time.Time {
-	if t.IsZero() {
-		return nil
-	}
-	return &t
 }
 
 func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequest) (*gen.DescribeLockedSnapshotsResult, error) {
@@ -130,25 +121,9 @@ func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequ
 			"lock-state": func(s *model.Snapshot) []string { return resource.StringValue(s.LockState(c.Now())) },
 		}},
 	}
-	rows := l.Rows
-	l.Rows = func(c *action.Call) iter.Seq[*model.Snapshot] {
-		return func(yield func(*model.Snapshot) bool) {
-			for s := range rows(c) {
-				if s.Lock.Mode != "" && !yield(s) {
-					return
-				}
-			}
-		}
-	}
-	all, next, err := l.Page(c, resource.Selection{IDs: in.SnapshotIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	out := &gen.DescribeLockedSnapshotsResult{Snapshots: []*gen.LockedSnapshotsInfo{}, NextToken: next}
-	for _, s := range all {
-		if s.Lock.Mode != "" { // one that was asked for by its id
-			out.Snapshots = append(out.Snapshots, lockInfo(s, c.Now()))
-		}
-	}
-	return out, nil
+	locked := func(s *model.Snapshot) bool { return s.Lock.Mode != "" }
+	rows, next, err := l.Where(locked).Page(c, in.SnapshotIds, in.Filters, in.MaxResults, in.NextToken)
+	rows = slices.DeleteFunc(rows, func(s *model.Snapshot) bool { return !locked(s) }) // the request may have named them
+	to := func(s *model.Snapshot) *gen.LockedSnapshotsInfo { return lockInfo(s, c.Now()) }
+	return &gen.DescribeLockedSnapshotsResult{Snapshots: kit.Map(rows, to), NextToken: next}, err
 }

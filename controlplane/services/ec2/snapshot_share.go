@@ -3,7 +3,6 @@ package ec2
 import (
 	"cmp"
 	"iter"
-	"maps"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -12,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -43,17 +43,11 @@ func blockSharing(c *action.Call, state string) error {
 	if !c.Knows(2) {
 		return store.ErrUpgrading
 	}
-	next := model.Account{ID: c.Account}
-	if a := store.Accounts.Get(c, c.Account); a != nil {
-		next = *a
+	if state == lifecycle.SharingUnblocked {
+		state = ""
 	}
-	next.SnapshotSharing = maps.Clone(next.SnapshotSharing)
-	if next.SnapshotSharing == nil {
-		next.SnapshotSharing = map[string]string{}
-	}
-	if next.SnapshotSharing[c.Region] = state; state == lifecycle.SharingUnblocked {
-		delete(next.SnapshotSharing, c.Region)
-	}
+	next := callersAccount(c)
+	next.SnapshotSharing = withRegion(next.SnapshotSharing, c.Region, state)
 	return store.Accounts.Put(c.Tx, &next)
 }
 
@@ -94,9 +88,9 @@ func asShared(s *model.Snapshot) *model.Snapshot {
 	return &out
 }
 
-// ownedByOne reports whether a snapshot is one of some owners': account ids, or self.
-func ownedByOne(c *action.Call, s *model.Snapshot, owners []string) bool {
-	return len(owners) == 0 || slices.Contains(owners, s.Account) || s.Account == c.Account && slices.Contains(owners, "self")
+// ownedByAny reports whether a request's owners select an account. An owner is an account id or "self".
+func ownedByAny(c *action.Call, account string, owners []string) bool {
+	return len(owners) == 0 || slices.Contains(owners, account) || account == c.Account && slices.Contains(owners, "self")
 }
 
 // restorableByOne reports whether one of some accounts may make volumes of a snapshot, as far as the caller is to know.
@@ -130,18 +124,10 @@ func modifySnapshotAttribute(c *action.Call, in *gen.ModifySnapshotAttributeRequ
 	next := *s
 	next.Users = slices.Clone(s.Users)
 	for _, p := range add {
-		if p.Group != nil {
-			next.Public = true
-		} else if at, found := slices.BinarySearch(next.Users, *p.UserId); !found {
-			next.Users = slices.Insert(next.Users, at, *p.UserId)
-		}
+		share(&next.Public, &next.Users, p.Group, p.UserId, true)
 	}
 	for _, p := range remove {
-		if p.Group != nil {
-			next.Public = false
-		} else if at, found := slices.BinarySearch(next.Users, *p.UserId); found {
-			next.Users = slices.Delete(next.Users, at, at+1)
-		}
+		share(&next.Public, &next.Users, p.Group, p.UserId, false)
 	}
 	if len(add) > 0 {
 		if err := mayShare(c, s, next.Public && !s.Public); err != nil {
@@ -149,6 +135,19 @@ func modifySnapshotAttribute(c *action.Call, in *gen.ModifySnapshotAttributeRequ
 		}
 	}
 	return &gen.ModifySnapshotAttributeResult{}, store.Snapshots.Put(c.Tx, &next)
+}
+
+// share grants or revokes the permission of the group "all", of an account, or of both. users stays sorted.
+func share(public *bool, users *[]string, group, account *string, grant bool) {
+	if group != nil {
+		*public = grant
+	}
+	switch at, found := slices.BinarySearch(*users, ptr.Val(account)); {
+	case account != nil && grant && !found:
+		*users = slices.Insert(*users, at, *account)
+	case !grant && found:
+		*users = slices.Delete(*users, at, at+1)
+	}
 }
 
 // maxShares is with how many accounts a snapshot can be shared.
@@ -173,13 +172,10 @@ func volumePermissions(in *gen.ModifySnapshotAttributeRequest) (add, remove []*g
 	if p := in.CreateVolumePermission; p != nil {
 		add, remove = p.Add, p.Remove
 	}
-	var old []*gen.CreateVolumePermission
-	for _, g := range in.GroupNames {
-		old = append(old, &gen.CreateVolumePermission{Group: &g})
-	}
-	for _, u := range in.UserIds {
-		old = append(old, &gen.CreateVolumePermission{UserId: &u})
-	}
+	old := slices.Concat(
+		kit.Map(in.GroupNames, func(g string) *gen.CreateVolumePermission { return &gen.CreateVolumePermission{Group: &g} }),
+		kit.Map(in.UserIds, func(u string) *gen.CreateVolumePermission { return &gen.CreateVolumePermission{UserId: &u} }),
+	)
 	switch op := ptr.Val(in.OperationType); {
 	case op == "add":
 		add = append(add, old...)

@@ -1,13 +1,13 @@
 package ec2
 
 import (
-	"iter"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -94,32 +94,22 @@ func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*g
 func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusRequest) (*gen.DescribeSnapshotTierStatusResult, error) {
 	l := resource.Listing[*model.Snapshot]{
 		Action: "DescribeSnapshotTierStatus", Kind: resource.SnapshotKind, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
-		Rows: func(c *action.Call) iter.Seq[*model.Snapshot] {
-			return func(yield func(*model.Snapshot) bool) {
-				for s := range resource.OwnedRows(store.Snapshots)(c) {
-					if s.Tier.Last != "" && !yield(s) {
-						return
-					}
-				}
-			}
-		},
+		Rows: resource.OwnedRows(store.Snapshots),
 		Filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
 			"last-tiering-operation": func(s *model.Snapshot) []string { return resource.StringValue(s.Tier.Last) },
 			"snapshot-id":            func(s *model.Snapshot) []string { return resource.StringValue(s.ID) },
 			"volume-id":              func(s *model.Snapshot) []string { return resource.StringValue(s.Volume) },
 		}},
 	}
-	rows, next, err := l.Page(c, resource.Selection{Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: resource.Convert(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
+	tiered := l.Where(func(s *model.Snapshot) bool { return s.Tier.Last != "" })
+	rows, next, err := tiered.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: kit.Map(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
 		return &gen.SnapshotTierStatus{
 			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: resource.ToTags(s.Tags), StorageTier: new(storageTier(s)),
 			LastTieringStartTime: &s.Tier.LastAt, LastTieringProgress: new(int64(100)), LastTieringOperationStatus: &s.Tier.Last,
-			ArchivalCompleteTime: timeOrNil(s.Tier.Archived), RestoreExpiryTime: restoreEnds(s, c.Now()),
+			ArchivalCompleteTime: resource.NonZeroTime(s.Tier.Archived), RestoreExpiryTime: restoreEnds(s, c.Now()),
 		}
-	}), NextToken: next}, nil
+	}), NextToken: next}, err
 }
 
 // restoreEnds is when an archived snapshot that can be used no longer can.

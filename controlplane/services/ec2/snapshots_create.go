@@ -50,8 +50,7 @@ func checkCreateSnapshots(in *gen.CreateSnapshotsRequest) error {
 	if err := resource.CheckOneOf("copyTagsFromSource", in.CopyTagsFromSource, "volume"); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "snapshot")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "snapshot")
 }
 
 // createSnapshots makes snapshots of an instance's volumes, all of one moment.
@@ -63,7 +62,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	i, err := resource.Require(c, resource.InstanceKind, store.Instances, *in.InstanceSpecification.InstanceId)
+	i, err := resource.Instances.Require(c, *in.InstanceSpecification.InstanceId)
 	if err != nil {
 		return nil, err
 	}
@@ -79,9 +78,6 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 		s := model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone(), Moment: moment}
 		if in.CopyTagsFromSource != nil {
 			s.Tags = v.Tags.Clone()
-			if s.Tags == nil {
-				s.Tags = model.Tags{}
-			}
 			maps.Copy(s.Tags, tags["snapshot"])
 		}
 		made, err := beginSnapshot(c, v, s)

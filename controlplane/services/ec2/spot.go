@@ -24,15 +24,10 @@ const maxSpotAtOnce, maxSpotRequests = 100, 10_000
 
 const spotProduct = "Linux/UNIX"
 
-var spotRequests = resource.Type[model.SpotRequest, *model.SpotRequest]{
-	Name: "spot-instances-request", Kind: resource.SpotRequestKind, Table: store.SpotRequests,
-	ID: func(r *model.SpotRequest) string { return r.ID }, Tags: func(r *model.SpotRequest) *model.Tags { return &r.Tags },
-}
-
 func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: spotRequests.Name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: spotRequests.Name}, describeSpotRequests)
-	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: spotRequests.Name}, cancelSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: resource.SpotRequests.Name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: resource.SpotRequests.Name}, describeSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: resource.SpotRequests.Name}, cancelSpotRequests)
 	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory", Resource: "*"}, a.describeSpotPrices)
 }
 
@@ -57,7 +52,7 @@ func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 	o := ptr.Val(m.SpotOptions)
 	r := &model.SpotRequest{
 		Owned: c.Owner(), Persistent: ptr.Val(o.SpotInstanceType) == "persistent", Action: ptr.Or(o.InstanceInterruptionBehavior, "terminate"),
-		Until: ptr.Val(o.ValidUntil), Created: c.Now(), Tags: l.tags[spotRequests.Name],
+		Until: ptr.Val(o.ValidUntil), Created: c.Now(), Tags: l.tags[resource.SpotRequests.Name],
 	}
 	r.MaxPrice, _ = strconv.ParseFloat(ptr.Val(o.MaxPrice), 64)
 	switch {
@@ -182,14 +177,14 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 	if err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, spotRequests.Name)
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, resource.SpotRequests.Name)
 	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0])); err != nil {
 		return nil, err
 	}
 	out := new(gen.RequestSpotInstancesResult)
 	for range n {
 		r := *l.spot
-		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), ptr.Val(in.ValidFrom), tags[spotRequests.Name]
+		r.ID, r.From, r.Tags = ids.New(ids.SpotRequest), ptr.Val(in.ValidFrom), tags[resource.SpotRequests.Name]
 		if err := setSpotStatus(c.Tx, &r, model.SpotOpen, "pending-evaluation", ""); err != nil {
 			return nil, err
 		}
@@ -202,7 +197,7 @@ func cancelSpotRequests(c *action.Call, in *gen.CancelSpotInstanceRequestsReques
 	if len(in.SpotInstanceRequestIds) > maxSpotAtOnce {
 		return nil, apierr.New("InvalidParameterValue", "At most %d requests can be cancelled at once.", maxSpotAtOnce)
 	}
-	rows, _, err := spotListing.Page(c, resource.Selection{IDs: in.SpotInstanceRequestIds, Filters: nil, MaxResults: nil, NextToken: nil})
+	rows, _, err := spotListing.Page(c, in.SpotInstanceRequestIds, nil, nil, nil)
 	if err != nil || len(in.SpotInstanceRequestIds) == 0 {
 		return nil, cmp.Or(err, resource.MissingParameter("SpotInstanceRequestId"))
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
@@ -70,13 +71,12 @@ var spotListing = func() *resource.Listing[*model.SpotRequest] {
 	for name, path := range spotFilters {
 		fields[name] = func(r *model.SpotRequest) []string { return valuesAt(reflect.ValueOf(toSpotRequest(r)), path) }
 	}
-	tags := func(r *model.SpotRequest) map[string]string { return r.Tags }
-	return spotRequests.Listing("DescribeSpotInstanceRequests", wire.FilterTable[*model.SpotRequest]{Fields: fields, Tags: tags}, wire.PageLimits{Min: 5, Max: 1000})
+	return resource.SpotRequests.Listing("DescribeSpotInstanceRequests", wire.PageLimits{Min: 5, Max: 1000}, fields)
 }()
 
 func describeSpotRequests(c *action.Call, in *gen.DescribeSpotInstanceRequestsRequest) (*gen.DescribeSpotInstanceRequestsResult, error) {
-	rows, next, err := spotListing.Page(c, resource.Selection{IDs: in.SpotInstanceRequestIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	return &gen.DescribeSpotInstanceRequestsResult{SpotInstanceRequests: resource.Convert(rows, toSpotRequest), NextToken: next}, err
+	rows, next, err := spotListing.Page(c, in.SpotInstanceRequestIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSpotInstanceRequestsResult{SpotInstanceRequests: kit.Map(rows, toSpotRequest), NextToken: next}, err
 }
 
 func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
@@ -100,11 +100,7 @@ func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
 	if r.MaxPrice > 0 {
 		out.SpotPrice = new(fmt.Sprintf("%f", r.MaxPrice))
 	}
-	if !r.From.IsZero() {
-		out.ValidFrom = &r.From
-	}
-	if !r.Until.IsZero() {
-		out.ValidUntil = &r.Until
-	}
+	out.ValidFrom = resource.NonZeroTime(r.From)
+	out.ValidUntil = resource.NonZeroTime(r.Until)
 	return out
 }

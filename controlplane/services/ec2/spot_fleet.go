@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,10 +19,8 @@ import (
 
 // A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
 
-var spotFleets = resource.Type[model.Fleet, *model.Fleet]{Name: "spot-fleet-request", Kind: resource.SpotFleetKind, Table: store.SpotFleets, ID: fleets.ID, Tags: fleets.Tags}
-
 func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
-	name := spotFleets.Name
+	name := resource.SpotFleets.Name
 	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Mutates: true, Resource: name, Partial: "as CreateFleet, and no load balancers"}, a.requestSpotFleet)
 	wire.Handle(r, wire.Spec{Name: "ModifySpotFleetRequest", Mutates: true, Resource: name}, a.modifySpotFleet)
 	wire.Handle(r, wire.Spec{Name: "CancelSpotFleetRequests", Mutates: true, Resource: name}, cancelSpotFleets)
@@ -99,8 +98,8 @@ func (a *API) setSpotFleet(c *action.Call, f *model.Fleet, in *gen.SpotFleetRequ
 
 func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequest) (*gen.RequestSpotFleetResponse, error) {
 	in := new(*request.SpotFleetRequestConfig)
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, spotFleets.Name)
-	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[spotFleets.Name]}
+	tags, err := resource.ParseTagSpecs(in.TagSpecifications, resource.SpotFleets.Name)
+	f := &model.Fleet{ID: ids.SpotFleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags[resource.SpotFleets.Name]}
 	if err := cmp.Or(err, a.setSpotFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
@@ -171,8 +170,9 @@ func cancelSpotFleets(c *action.Call, in *gen.CancelSpotFleetRequestsRequest) (*
 }
 
 func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest) (*gen.DescribeSpotFleetRequestsResponse, error) {
-	rows, next, err := spotFleets.Listing("DescribeSpotFleetRequests", wire.FilterTable[*model.Fleet]{}, wire.PageLimits{Min: 1, Max: 1000}).Page(c, resource.Selection{IDs: in.SpotFleetRequestIds, Filters: nil, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: resource.Convert(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
+	list := resource.SpotFleets.Listing("DescribeSpotFleetRequests", wire.PageLimits{Min: 1, Max: 1000}, nil)
+	rows, next, err := list.Page(c, in.SpotFleetRequestIds, nil, in.MaxResults, in.NextToken)
+	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: kit.Map(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
 		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
 		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
 		for _, s := range config.LaunchSpecifications {
@@ -188,6 +188,6 @@ func describeSpotFleetInstances(c *action.Call, in *gen.DescribeSpotFleetInstanc
 	if err != nil {
 		return nil, err
 	}
-	rows, next, err := activeInstances(c, "DescribeSpotFleetInstances", f, resource.Selection{IDs: nil, Filters: nil, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := activeInstances(c, "DescribeSpotFleetInstances", f, nil, in.MaxResults, in.NextToken)
 	return &gen.DescribeSpotFleetInstancesResponse{SpotFleetRequestId: &f.ID, ActiveInstances: rows, NextToken: next}, err
 }

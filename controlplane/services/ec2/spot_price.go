@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -50,15 +51,8 @@ func notePrice(tx *store.Tx, zone string, share float64) error {
 	return store.SpotPrices.Put(tx, &model.SpotPrice{ID: zone, History: append(slices.Clip(history[max(0, len(history)+1-keptPrices):]), model.PricePoint{At: tx.Now(), Share: share})})
 }
 
-func (a *API) zonesOf(region string) (out []string) {
-	for _, r := range a.deps.Regions {
-		for _, z := range r.Zones {
-			if r.Name == region {
-				out = append(out, z.Name)
-			}
-		}
-	}
-	return out
+func (a *API) zonesOf(region string) []string {
+	return kit.Map(ptr.Val(a.cloud.Region(region)).Zones, func(z Zone) string { return z.Name })
 }
 
 func priceKey(p *gen.SpotPrice) string {
@@ -103,6 +97,6 @@ func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistor
 			"spot-price":           func(p *gen.SpotPrice) []string { return resource.StringValue(*p.SpotPrice) },
 			"product-description":  resource.ConstantValue[*gen.SpotPrice](spotProduct),
 		}},
-	}).Page(c, resource.Selection{IDs: nil, Filters: in.Filters, MaxResults: cmp.Or(in.MaxResults, new(int64(1000))), NextToken: in.NextToken})
+	}).Page(c, nil, in.Filters, cmp.Or(in.MaxResults, new(int64(1000))), in.NextToken)
 	return &gen.DescribeSpotPriceHistoryResult{SpotPriceHistory: append([]*gen.SpotPrice{}, rows...), NextToken: next}, err
 }

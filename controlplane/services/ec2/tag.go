@@ -51,39 +51,39 @@ func checkDeleteTags(in *gen.DeleteTagsRequest) error {
 
 // taggables are all resources with tags.
 var taggables = []resource.Taggable{
-	resource.TaggedTable("capacity-reservation", resource.CapacityReservationKind, store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }, func(r *model.CapacityReservation) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("dedicated-host", resource.DedicatedHostKind, store.DedicatedHosts, func(r *model.DedicatedHost) string { return r.ID }, func(r *model.DedicatedHost) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("dhcp-options", resource.DHCPOptionsKind, store.DHCPOptions, func(r *model.DHCPOptions) string { return r.ID }, func(r *model.DHCPOptions) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("egress-only-internet-gateway", resource.EgressOnlyKind, store.EgressOnlyGateways, func(r *model.EgressOnlyGateway) string { return r.ID }, func(r *model.EgressOnlyGateway) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("elastic-ip", resource.AddressKind, store.ElasticIPs, func(r *model.ElasticIP) string { return r.ID }, func(r *model.ElasticIP) *model.Tags { return &r.Tags }),
-	taggedTasks("export-image-task", resource.ExportImageTaskKind),
-	taggedTasks("import-image-task", resource.ImportImageTaskKind),
-	taggedTasks("import-snapshot-task", resource.ImportSnapshotTaskKind),
-	launchTemplates.Taggable(),
-	resource.TaggedTable("natgateway", resource.NATGatewayKind, store.NATGateways, func(r *model.NATGateway) string { return r.ID }, func(r *model.NATGateway) *model.Tags { return &r.Tags }),
-	spotRequests.Taggable(), fleets.Taggable(), spotFleets.Taggable(),
-	resource.TaggedTable("instance-connect-endpoint", resource.ConnectEndpointKind, store.ConnectEndpoints, func(r *model.NATGateway) string { return r.ID }, func(r *model.NATGateway) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("subnet-cidr-reservation", resource.CIDRReservationKind, store.CIDRReservations, func(r *model.CIDRReservation) string { return r.ID }, func(r *model.CIDRReservation) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("vpc-peering-connection", resource.PeeringKind, store.Peerings, func(r *model.Peering) string { return r.ID }, func(r *model.Peering) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("image", resource.ImageKind, store.Images, func(r *model.Image) string { return r.ID }, func(r *model.Image) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("instance", resource.InstanceKind, store.Instances, func(r *model.Instance) string { return r.ID }, func(r *model.Instance) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("internet-gateway", resource.InternetGatewayKind, store.InternetGateways, func(r *model.InternetGateway) string { return r.ID }, func(r *model.InternetGateway) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("key-pair", resource.KeyPairKind, store.KeyPairs, func(r *model.KeyPair) string { return r.ID }, func(r *model.KeyPair) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("network-acl", resource.NetworkACLKind, store.NetworkACLs, func(r *model.NetworkACL) string { return r.ID }, func(r *model.NetworkACL) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("placement-group", resource.PlacementGroupKind, store.PlacementGroups, func(r *model.PlacementGroup) string { return r.ID }, func(r *model.PlacementGroup) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("prefix-list", resource.PrefixListKind, store.PrefixLists, func(r *model.PrefixList) string { return r.ID }, func(r *model.PrefixList) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("network-interface", resource.InterfaceKind, store.Interfaces, func(r *model.Interface) string { return r.ID }, func(r *model.Interface) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("route-table", resource.RouteTableKind, store.RouteTables, func(r *model.RouteTable) string { return r.ID }, func(r *model.RouteTable) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("security-group", resource.SecurityGroupKind, store.SecurityGroups, func(r *model.SecurityGroup) string { return r.ID }, func(r *model.SecurityGroup) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("security-group-rule", resource.SecurityRuleKind, store.SecurityRules, func(r *model.SecurityRule) string { return r.ID }, func(r *model.SecurityRule) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("snapshot", resource.SnapshotKind, store.Snapshots, func(r *model.Snapshot) string { return r.ID }, func(r *model.Snapshot) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("subnet", resource.SubnetKind, store.Subnets, func(r *model.Subnet) string { return r.ID }, func(r *model.Subnet) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("vpc-flow-log", resource.FlowLogKind, store.FlowLogs, func(r *model.FlowLog) string { return r.ID }, func(r *model.FlowLog) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("network-insights-path", resource.InsightsPathKind, store.InsightsPaths, func(r *model.InsightsPath) string { return r.ID }, func(r *model.InsightsPath) *model.Tags { return &r.Tags }),
-	resource.TaggedTable("network-insights-analysis", resource.InsightsAnalysisKind, store.InsightsAnalyses, func(r *model.InsightsAnalysis) string { return r.ID }, func(r *model.InsightsAnalysis) *model.Tags { return &r.Tags }),
-	volumes.Taggable(),
-	rootTasks.Taggable(),
-	resource.TaggedTable("vpc", resource.VPCKind, store.VPCs, func(r *model.VPC) string { return r.ID }, func(r *model.VPC) *model.Tags { return &r.Tags }),
+	resource.CapacityReservations.Taggable(),
+	resource.DedicatedHosts.Taggable(),
+	resource.DHCPOptions.Taggable(),
+	resource.EgressOnlyGateways.Taggable(),
+	resource.ElasticIPs.Taggable(),
+	resource.NewType("export-image-task", resource.ExportImageTaskKind, store.ImageTasks).Taggable(),
+	resource.NewType("import-image-task", resource.ImportImageTaskKind, store.ImageTasks).Taggable(),
+	resource.NewType("import-snapshot-task", resource.ImportSnapshotTaskKind, store.ImageTasks).Taggable(),
+	resource.LaunchTemplates.Taggable(),
+	resource.NATGateways.Taggable(),
+	resource.SpotRequests.Taggable(), resource.Fleets.Taggable(), resource.SpotFleets.Taggable(),
+	resource.ConnectEndpoints.Taggable(),
+	resource.CIDRReservations.Taggable(),
+	resource.Peerings.Taggable(),
+	resource.Images.Taggable(),
+	resource.Instances.Taggable(),
+	resource.InternetGateways.Taggable(),
+	resource.KeyPairs.Taggable(),
+	resource.NetworkACLs.Taggable(),
+	resource.PlacementGroups.Taggable(),
+	resource.PrefixLists.Taggable(),
+	resource.Interfaces.Taggable(),
+	resource.RouteTables.Taggable(),
+	resource.SecurityGroups.Taggable(),
+	resource.SecurityRules.Taggable(),
+	resource.Snapshots.Taggable(),
+	resource.Subnets.Taggable(),
+	resource.FlowLogs.Taggable(),
+	resource.InsightsPaths.Taggable(),
+	resource.InsightsAnalyses.Taggable(),
+	resource.Volumes.Taggable(),
+	resource.RootTasks.Taggable(),
+	resource.VPCs.Taggable(),
 }
 
 // resolveTagged finds the tables of the resources of a tag request. All must exist.
@@ -119,7 +119,7 @@ func (a *API) createTags(c *action.Call, in *gen.CreateTagsRequest) (*gen.Create
 		for _, t := range in.Tags {
 			tags[*t.Key] = ptr.Val(t.Value)
 		}
-		if userTags(tags) > kit.MaxTags {
+		if len(userTagsOf(tags)) > kit.MaxTags {
 			return nil, apierr.New("TagLimitExceeded", "The maximum number of Tags for a resource has been reached: '%s' may have %d.", id, kit.MaxTags)
 		}
 		if maps.Equal(old, tags) {
@@ -169,16 +169,6 @@ func (a *API) deleteTags(c *action.Call, in *gen.DeleteTagsRequest) (*gen.Delete
 	return &gen.DeleteTagsResult{}, nil
 }
 
-// userTags counts the tags that count for the limit: not those of the system.
-func userTags(t model.Tags) (n int) {
-	for k := range t {
-		if !kit.ReservedTag(k) {
-			n++
-		}
-	}
-	return n
-}
-
 // tagRow is one tag of one resource.
 type tagRow struct {
 	id, resourceType, key, value string
@@ -220,7 +210,7 @@ func (a *API) describeTags(c *action.Call, in *gen.DescribeTagsRequest) (*gen.De
 	to := func(t tagRow) *gen.TagDescription {
 		return &gen.TagDescription{ResourceId: &t.id, ResourceType: &t.resourceType, Key: &t.key, Value: &t.value}
 	}
-	return &gen.DescribeTagsResult{Tags: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.DescribeTagsResult{Tags: kit.Map(rows, to), NextToken: next}, nil
 }
 
 // resourceTags returns the tags of the resource with the given ARN, if it belongs to the call's account and region.

@@ -3,13 +3,13 @@ package ec2
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"iter"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -38,28 +38,15 @@ func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (
 		}
 		groups = append(groups, g.ID)
 	}
-	l := *topologyListing
 	wanted := func(i *instanceRow) bool {
 		return i.state == model.StateRunning && (groups == nil || slices.Contains(groups, i.Placement.GroupID))
-	}
-	l.Rows = func(c *action.Call) iter.Seq[*instanceRow] {
-		return func(yield func(*instanceRow) bool) {
-			for i := range topologyListing.Rows(c) {
-				if wanted(i) && !yield(i) {
-					return
-				}
-			}
-		}
 	}
 	if in.MaxResults == nil && len(in.InstanceIds) == 0 {
 		in.MaxResults = new(int64(20)) // EC2's
 	}
-	rows, next, err := l.Page(c, resource.Selection{IDs: in.InstanceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
+	rows, next, err := topologyListing.Where(wanted).Page(c, in.InstanceIds, in.Filters, in.MaxResults, in.NextToken)
 	rows = slices.DeleteFunc(rows, func(i *instanceRow) bool { return !wanted(i) })
-	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: resource.Convert(rows, toTopology)}, nil
+	return &gen.DescribeInstanceTopologyResult{NextToken: next, Instances: kit.Map(rows, toTopology)}, err
 }
 
 // toTopology shows where an instance is, from the top: its zone, rack and host. The nodes have names

@@ -5,8 +5,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -23,58 +23,37 @@ func (a *API) registerVolumes(r *wire.Registry[*action.Call]) {
 	a.registerEncryption(r)
 }
 
-var volumes = resource.Type[model.Volume, *model.Volume]{
-	Name: "volume", Kind: resource.VolumeKind, Table: store.Volumes,
-	ID: func(v *model.Volume) string { return v.ID }, Tags: func(v *model.Volume) *model.Tags { return &v.Tags },
-}
-
-var volumeListing = volumes.Listing("DescribeVolumes",
-	wire.FilterTable[*model.Volume]{
-		Fields: map[string]func(*model.Volume) []string{
-			"attachment.attach-time": ifInstance(func(v *model.Volume) []string { return resource.TimeValue(v.Attached) }),
-			"attachment.delete-on-termination": ifInstance(func(v *model.Volume) []string {
-				return resource.BoolValue(v.DeleteOnTermination)
-			}),
-			"attachment.device":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Device) }),
-			"attachment.instance-id": ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Instance) }),
-			"attachment.status":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.AttachmentState()) }),
-			"availability-zone":      func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
-			"availability-zone-id":   func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
-			"create-time":            func(v *model.Volume) []string { return resource.TimeValue(v.Created) },
-			"encrypted":              func(v *model.Volume) []string { return resource.BoolValue(v.KMSKey != "") },
-			"fast-restored":          func(*model.Volume) []string { return resource.BoolValue(false) },
-			"multi-attach-enabled":   func(*model.Volume) []string { return resource.BoolValue(false) },
-			"operator.managed":       func(*model.Volume) []string { return resource.BoolValue(false) },
-			"operator.principal":     resource.NoValue[*model.Volume],
-			"size":                   func(v *model.Volume) []string { return resource.IntValue(v.SizeGiB) },
-			"snapshot-id":            func(v *model.Volume) []string { return resource.StringValue(v.SnapshotID) },
-			"status":                 func(v *model.Volume) []string { return resource.StringValue(string(v.State)) },
-			"volume-id":              func(v *model.Volume) []string { return resource.StringValue(v.ID) },
-			"volume-type":            func(v *model.Volume) []string { return resource.StringValue(v.Type) },
-		},
-		Tags: func(v *model.Volume) map[string]string { return v.Tags },
-	},
-	wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"})
+var volumeListing = resource.Volumes.Listing("DescribeVolumes", wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"},
+	resource.Fields[*model.Volume]{
+		"attachment.attach-time": ifInstance(func(v *model.Volume) []string { return resource.TimeValue(v.Attached) }),
+		"attachment.delete-on-termination": ifInstance(func(v *model.Volume) []string {
+			return resource.BoolValue(v.DeleteOnTermination)
+		}),
+		"attachment.device":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Device) }),
+		"attachment.instance-id": ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.Instance) }),
+		"attachment.status":      ifInstance(func(v *model.Volume) []string { return resource.StringValue(v.AttachmentState()) }),
+		"availability-zone":      func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
+		"availability-zone-id":   func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
+		"create-time":            func(v *model.Volume) []string { return resource.TimeValue(v.Created) },
+		"encrypted":              func(v *model.Volume) []string { return resource.BoolValue(v.KMSKey != "") },
+		"fast-restored":          func(*model.Volume) []string { return resource.BoolValue(false) },
+		"multi-attach-enabled":   func(*model.Volume) []string { return resource.BoolValue(false) },
+		"operator.managed":       func(*model.Volume) []string { return resource.BoolValue(false) },
+		"operator.principal":     resource.NoValue[*model.Volume],
+		"size":                   func(v *model.Volume) []string { return resource.IntValue(v.SizeGiB) },
+		"snapshot-id":            func(v *model.Volume) []string { return resource.StringValue(v.SnapshotID) },
+		"status":                 func(v *model.Volume) []string { return resource.StringValue(string(v.State)) },
+		"volume-id":              func(v *model.Volume) []string { return resource.StringValue(v.ID) },
+		"volume-type":            func(v *model.Volume) []string { return resource.StringValue(v.Type) },
+	})
 
 func ifInstance(get func(*model.Volume) []string) func(*model.Volume) []string {
-	return func(v *model.Volume) []string {
-		if v.Instance == "" {
-			return nil
-		}
-		return get(v)
-	}
+	return resource.When(func(v *model.Volume) bool { return v.Instance != "" }, get)
 }
 
 func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*gen.DescribeVolumesResult, error) {
-	rows, next, err := volumeListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	out := &gen.DescribeVolumesResult{Volumes: make([]*gen.Volume, 0, len(rows)), NextToken: next}
-	for _, v := range rows {
-		out.Volumes = append(out.Volumes, toVolume(v))
-	}
-	return out, nil
+	rows, next, err := volumeListing.Page(c, in.VolumeIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVolumesResult{Volumes: kit.Map(rows, toVolume), NextToken: next}, err
 }
 
 func toVolume(v *model.Volume) *gen.Volume {
@@ -91,17 +70,12 @@ func toVolume(v *model.Volume) *gen.Volume {
 	return out
 }
 
-// rate shows a rate; a type that EC2 shows none of has no element for it.
-func rate(n int) *int64 {
-	if n == 0 {
-		return nil
-	}
-	return new(int64(n))
-}
-
 func toVolumeAttachment(v *model.Volume) *gen.VolumeAttachment {
 	return &gen.VolumeAttachment{
 		AttachTime: &v.Attached, Device: &v.Device, InstanceId: &v.Instance, State: new(v.AttachmentState()),
 		VolumeId: &v.ID, DeleteOnTermination: &v.DeleteOnTermination,
 	}
 }
+
+// rate returns IOPS or a throughput for a response. EC2 omits a rate that the volume type does not have.
+func rate(n int) *int64 { return ptr.NonZero(int64(n)) }

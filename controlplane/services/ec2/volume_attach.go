@@ -53,7 +53,7 @@ func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.Vo
 	if !c.Knows(2) {
 		return nil, store.ErrUpgrading
 	}
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func farVolume(v *model.Volume, i *instanceRow) error {
 }
 
 func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.VolumeAttachment, error) {
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	if err != nil {
 		return nil, err
 	}

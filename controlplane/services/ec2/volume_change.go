@@ -43,7 +43,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
 		return err
 	}
-	if _, err := resource.ParseTagSpecs(in.TagSpecifications, "volume"); err != nil {
+	if err := resource.CheckTagSpecs(in.TagSpecifications, "volume"); err != nil {
 		return err
 	}
 	rates := shapeRequest{in.Iops, in.Throughput}
@@ -113,28 +113,18 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckRegionQuota(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return resource.Count(resource.OwnedRows(store.Volumes)(c), nil) }); err != nil {
+	if err := resource.CheckRegionQuota(c, a.cloud, quotaVolumes, resource.Volumes); err != nil {
 		return nil, err
 	}
 	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "volume")
-	if err != nil {
-		return nil, err
-	}
-	row := model.Volume{ID: ids.New(ids.Volume), Owned: c.Owner(), Zone: zone, ImageDigest: from.digest, SnapshotID: from.snapshot, Tags: tags["volume"].Clone()}
+	tags := resource.NewTags(in.TagSpecifications, "volume")
+	row := model.Volume{ID: ids.New(ids.Volume), Owned: c.Owner(), Zone: zone, ImageDigest: from.digest, SnapshotID: from.snapshot, Tags: tags}
 	setShape(&row, shape)
 	of := store.Snapshots.Get(c, from.snapshot)
-	k, err := a.under(c, encryptionOf(in.Encrypted, in.KmsKeyId), of, false)
-	if err != nil {
+	if row.KMSKey, row.DataKey, err = a.newKey(c, encryptionOf(in.Encrypted, in.KmsKeyId), of, false); err != nil {
 		return nil, err
-	}
-	if row.DataKey, err = a.dataKey(c, k, of); err != nil {
-		return nil, err
-	}
-	if k != nil {
-		row.KMSKey = k.ARN()
 	}
 	v, err := lifecycle.CreateVolume(c.Tx, row)
 	if err != nil {
@@ -159,7 +149,7 @@ func (a *API) volumeZone(c *action.Call, name string) (string, error) {
 }
 
 func (a *API) deleteVolume(c *action.Call, in *gen.DeleteVolumeRequest) (*gen.DeleteVolumeResult, error) {
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	if err != nil {
 		return nil, err
 	}

@@ -2,13 +2,13 @@ package ec2
 
 import (
 	"cmp"
-	"iter"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -35,7 +35,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if !c.Knows(2) {
 		return nil, store.ErrUpgrading
 	}
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume
 	}
 }
 
-var modificationFilters = wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
+var modificationFilters = resource.Fields[*model.Volume]{
 	"modification-state":         func(v *model.Volume) []string { return resource.StringValue(modificationState(v)) },
 	"original-iops":              ofChange(func(c model.VolumeChange) int { return c.From.IOPS }),
 	"original-size":              ofChange(func(c model.VolumeChange) int { return c.From.SizeGiB }),
@@ -131,28 +131,15 @@ var modificationFilters = wire.FilterTable[*model.Volume]{Fields: map[string]fun
 	"target-volume-type":         ofChange(func(c model.VolumeChange) string { return c.To.Type }),
 	"targetMultiAttachEnabled":   resource.ConstantValue[*model.Volume]("false"),
 	"volume-id":                  func(v *model.Volume) []string { return resource.StringValue(v.ID) },
-}}
-
-var modificationListing = changedVolumes(volumes.Listing("DescribeVolumesModifications", modificationFilters, wire.PageLimits{Min: 1, Max: 500}))
-
-// changedVolumes has a listing pass over volumes that were never modified.
-func changedVolumes(l *resource.Listing[*model.Volume]) *resource.Listing[*model.Volume] {
-	from := l.From
-	l.From = func(c *action.Call, id string) iter.Seq[*model.Volume] {
-		return func(yield func(*model.Volume) bool) {
-			for v := range from(c, id) {
-				if !v.Change.Begun.IsZero() && !yield(v) {
-					return
-				}
-			}
-		}
-	}
-	return l
 }
+
+// modificationListing skips the volumes that were never modified.
+var modificationListing = resource.Volumes.Listing("DescribeVolumesModifications", wire.PageLimits{Min: 1, Max: 500}, modificationFilters).
+	WithoutTagFilters().Where(func(v *model.Volume) bool { return !v.Change.Begun.IsZero() })
 
 func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolumesModificationsRequest) (*gen.DescribeVolumesModificationsResult, error) {
 	for _, id := range in.VolumeIds {
-		v, err := volumes.Require(c, &id)
+		v, err := resource.Volumes.Require(c, id)
 		if err != nil {
 			return nil, err
 		}
@@ -160,11 +147,8 @@ func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolum
 			return nil, apierr.New("InvalidVolumeModification.NotFound", "Modification for volume '%s' does not exist.", v.ID)
 		}
 	}
-	rows, next, err := modificationListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeVolumesModificationsResult{VolumesModifications: resource.Convert(rows, toModification), NextToken: next}, nil
+	rows, next, err := modificationListing.Page(c, in.VolumeIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVolumesModificationsResult{VolumesModifications: kit.Map(rows, toModification), NextToken: next}, err
 }
 
 func toModification(v *model.Volume) *gen.VolumeModification {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,30 +23,23 @@ func (a *API) registerRootTasks(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeReplaceRootVolumeTasks", Resource: "replace-root-volume-task"}, a.describeReplaceRootVolumeTasks)
 }
 
-var rootTasks = resource.Type[model.RootTask, *model.RootTask]{
-	Name: "replace-root-volume-task", Kind: resource.RootTaskKind, Table: store.RootTasks,
-	ID: func(t *model.RootTask) string { return t.ID }, Tags: func(t *model.RootTask) *model.Tags { return &t.Tags },
-}
-
-var rootTaskListing = rootTasks.Listing("DescribeReplaceRootVolumeTasks",
-	wire.FilterTable[*model.RootTask]{Fields: map[string]func(*model.RootTask) []string{
+var rootTaskListing = resource.RootTasks.Listing("DescribeReplaceRootVolumeTasks", wire.PageLimits{Min: 1, Max: 50},
+	resource.Fields[*model.RootTask]{
 		"instance-id": func(t *model.RootTask) []string { return resource.StringValue(t.Instance) },
-	}},
-	wire.PageLimits{Min: 1, Max: 50})
+	}).WithoutTagFilters()
 
 func checkReplaceRoot(in *gen.CreateReplaceRootVolumeTaskRequest) error {
 	if ptr.Val(in.SnapshotId) != "" && ptr.Val(in.ImageId) != "" {
 		return apierr.New("InvalidParameterCombination", "The parameters SnapshotId and ImageId cannot be used together.")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "replace-root-volume-task")
 }
 
 func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceRootVolumeTaskRequest) (*gen.CreateReplaceRootVolumeTaskResult, error) {
 	if err := checkReplaceRoot(in); err != nil {
 		return nil, err
 	}
-	i, err := resource.Require(c, resource.InstanceKind, store.Instances, ptr.Val(in.InstanceId))
+	i, err := resource.Instances.Require(c, ptr.Val(in.InstanceId))
 	if err != nil {
 		return nil, err
 	}
@@ -61,13 +55,10 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	case lifecycle.IncomingMigration(c, i.ID) != nil:
 		return nil, apierr.New("IncorrectState", "The instance '%s' is moving to another host: try again when it has.", i.ID)
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "replace-root-volume-task")
-	if err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "replace-root-volume-task")
 	t := model.RootTask{
 		ID: ids.New(ids.RootTask), Owned: c.Owner(), Instance: i.ID, Snapshot: ptr.Val(in.SnapshotId), Image: ptr.Val(in.ImageId), Old: old.ID,
-		DeleteReplaced: ptr.Val(in.DeleteReplacedRootVolume), Tags: tags["replace-root-volume-task"].Clone(),
+		DeleteReplaced: ptr.Val(in.DeleteReplacedRootVolume), Tags: tags,
 	}
 	from, err := newRoot(c, i, old, &t)
 	if err != nil {
@@ -147,7 +138,7 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 	shape := old.Shape()
 	shape.SizeGiB = max(shape.SizeGiB, from.sizeGiB)
 	setShape(v, shape)
-	if err := a.cloud.CheckRegionQuota(c, quotaVolumes, store.Volumes.Count(c, "account", c.Account), func() int { return resource.Count(resource.OwnedRows(store.Volumes)(c), nil) }); err != nil {
+	if err := resource.CheckRegionQuota(c, a.cloud, quotaVolumes, resource.Volumes); err != nil {
 		return nil, err
 	}
 	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
@@ -159,22 +150,14 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 			return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "The host of the instance does not reach the snapshot '%s'.", of.ID).Because("its repository is another: see --snapshots")
 		}
 	}
-	k, err := a.under(c, encryption{old.KMSKey != "", old.KMSKey}, of, false)
-	if err != nil {
-		return nil, err
-	}
-	if v.DataKey, err = a.dataKey(c, k, of); err == nil && k != nil {
-		v.KMSKey = k.ARN()
-	}
+	var err error
+	v.KMSKey, v.DataKey, err = a.newKey(c, encryption{old.KMSKey != "", old.KMSKey}, of, false)
 	return v, err
 }
 
 func (a *API) describeReplaceRootVolumeTasks(c *action.Call, in *gen.DescribeReplaceRootVolumeTasksRequest) (*gen.DescribeReplaceRootVolumeTasksResult, error) {
-	rows, next, err := rootTaskListing.Page(c, resource.Selection{IDs: in.ReplaceRootVolumeTaskIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeReplaceRootVolumeTasksResult{ReplaceRootVolumeTasks: resource.Convert(rows, toRootTask), NextToken: next}, nil
+	rows, next, err := rootTaskListing.Page(c, in.ReplaceRootVolumeTaskIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeReplaceRootVolumeTasksResult{ReplaceRootVolumeTasks: kit.Map(rows, toRootTask), NextToken: next}, err
 }
 
 func toRootTask(t *model.RootTask) *gen.ReplaceRootVolumeTask {

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -53,48 +54,29 @@ const faultEvent = "io-enabled"
 
 // eventOf gives a filter's value on a volume's event, which there is while something is wrong.
 func eventOf(get func(*model.Volume) []string) func(*model.Volume) []string {
-	return func(v *model.Volume) []string {
-		if v.Fault == "" {
-			return nil
-		}
-		return get(v)
-	}
+	return resource.When(func(v *model.Volume) bool { return v.Fault != "" }, get)
 }
 
-var volumeStatusListing = volumes.Listing("DescribeVolumeStatus",
-	wire.FilterTable[*model.Volume]{Fields: map[string]func(*model.Volume) []string{
-		"action.code":          resource.NoValue[*model.Volume],
-		"action.description":   resource.NoValue[*model.Volume],
-		"action.event-id":      resource.NoValue[*model.Volume],
-		"availability-zone":    func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
-		"availability-zone-id": func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
-		"event.description":    eventOf(func(v *model.Volume) []string { return resource.StringValue(v.Fault) }),
-		"event.event-id":       resource.NoValue[*model.Volume],
-		"event.event-type":     eventOf(resource.ConstantValue[*model.Volume](faultEvent)),
-		"event.not-after":      resource.NoValue[*model.Volume],
-		"event.not-before":     resource.NoValue[*model.Volume],
-		"volume-status.details-name": func(v *model.Volume) (out []string) {
-			for _, c := range volumeChecks(v) {
-				out = append(out, c.name)
-			}
-			return out
-		},
-		"volume-status.details-status": func(v *model.Volume) (out []string) {
-			for _, c := range volumeChecks(v) {
-				out = append(out, c.status)
-			}
-			return out
-		},
-		"volume-status.status": func(v *model.Volume) []string { return resource.StringValue(volumeHealth(v)) },
-	}},
-	wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"})
+var volumeStatusListing = resource.Volumes.Listing("DescribeVolumeStatus", wire.PageLimits{Min: 5, Max: 1000, NotWithIDs: "volumeSet"},
+	resource.Fields[*model.Volume]{
+		"action.code":                  resource.NoValue[*model.Volume],
+		"action.description":           resource.NoValue[*model.Volume],
+		"action.event-id":              resource.NoValue[*model.Volume],
+		"availability-zone":            func(v *model.Volume) []string { return resource.StringValue(v.Zone) },
+		"availability-zone-id":         func(v *model.Volume) []string { return resource.StringValue(model.ZoneID(v.Zone)) },
+		"event.description":            eventOf(func(v *model.Volume) []string { return resource.StringValue(v.Fault) }),
+		"event.event-id":               resource.NoValue[*model.Volume],
+		"event.event-type":             eventOf(resource.ConstantValue[*model.Volume](faultEvent)),
+		"event.not-after":              resource.NoValue[*model.Volume],
+		"event.not-before":             resource.NoValue[*model.Volume],
+		"volume-status.details-name":   resource.Each(volumeChecks, func(c volumeCheck) []string { return resource.StringValue(c.name) }),
+		"volume-status.details-status": resource.Each(volumeChecks, func(c volumeCheck) []string { return resource.StringValue(c.status) }),
+		"volume-status.status":         func(v *model.Volume) []string { return resource.StringValue(volumeHealth(v)) },
+	}).WithoutTagFilters()
 
 func (a *API) describeVolumeStatus(c *action.Call, in *gen.DescribeVolumeStatusRequest) (*gen.DescribeVolumeStatusResult, error) {
-	rows, next, err := volumeStatusListing.Page(c, resource.Selection{IDs: in.VolumeIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeVolumeStatusResult{VolumeStatuses: resource.Convert(rows, toVolumeStatus), NextToken: next}, nil
+	rows, next, err := volumeStatusListing.Page(c, in.VolumeIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVolumeStatusResult{VolumeStatuses: kit.Map(rows, toVolumeStatus), NextToken: next}, err
 }
 
 func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
@@ -119,7 +101,7 @@ func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
 }
 
 func (a *API) describeVolumeAttribute(c *action.Call, in *gen.DescribeVolumeAttributeRequest) (*gen.DescribeVolumeAttributeResult, error) {
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +118,7 @@ func (a *API) describeVolumeAttribute(c *action.Call, in *gen.DescribeVolumeAttr
 }
 
 func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttributeRequest) (*gen.ModifyVolumeAttributeResult, error) {
-	v, err := volumes.Require(c, in.VolumeId)
+	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	switch {
 	case err != nil:
 		return nil, err
@@ -152,6 +134,6 @@ func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttribut
 
 // enableVolumeIO has nothing to do: no volume's I/O is ever turned off.
 func (a *API) enableVolumeIO(c *action.Call, in *gen.EnableVolumeIORequest) (*gen.EnableVolumeIOResult, error) {
-	_, err := volumes.Require(c, in.VolumeId)
+	_, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))
 	return &gen.EnableVolumeIOResult{}, err
 }

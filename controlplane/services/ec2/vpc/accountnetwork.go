@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
@@ -122,12 +123,7 @@ func localRoute(block netip.Prefix) model.Route {
 }
 
 // localRoutes are the routes that every route table of a VPC has.
-func localRoutes(v *model.VPC) (out []model.Route) {
-	for _, block := range v.CIDRs() {
-		out = append(out, localRoute(block))
-	}
-	return out
-}
+func localRoutes(v *model.VPC) []model.Route { return kit.Map(v.CIDRs(), localRoute) }
 
 func (n *accountNetwork) makeMainTable() error {
 	return store.RouteTables.Put(n.tx, &model.RouteTable{

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -56,10 +57,6 @@ func byIDAlone(id, address *string, says string) error {
 	return nil
 }
 
-func getAddress(c *action.Call, id string) (*model.ElasticIP, error) {
-	return resource.Require(c, resource.AddressKind, store.ElasticIPs, id)
-}
-
 // domainVPC is the domain of all Elastic IPs: there is no EC2-Classic.
 const domainVPC = "vpc"
 
@@ -79,8 +76,7 @@ func checkAllocateAddress(in *gen.AllocateAddressRequest) error {
 			return apierr.New("InvalidParameterValue", "Value (%s) for parameter address is invalid. It is not a valid IPv4 address.", apierr.Clip(*in.Address))
 		}
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "elastic-ip")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "elastic-ip")
 }
 
 func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*gen.AllocateAddressResult, error) {
@@ -90,14 +86,11 @@ func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*
 	if in.NetworkBorderGroup != nil && *in.NetworkBorderGroup != c.Region {
 		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter networkBorderGroup is invalid. Expecting the region, %s.", apierr.Clip(*in.NetworkBorderGroup), c.Region)
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "elastic-ip")
-	if err != nil {
-		return nil, err
-	}
-	if err := a.cloud.CheckQuota(c, AddressesQuota, resource.Count(resource.OwnedRows(store.ElasticIPs)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, AddressesQuota, resource.ElasticIPs.Count(c), 1); err != nil {
 		return nil, err
 	}
 	var ip netip.Addr
+	var err error
 	if in.Address != nil {
 		if ip, _ = netip.ParseAddr(*in.Address); !lifecycle.CanHavePublic(c.Tx, a.deps.PublicPool, ip) {
 			return nil, apierr.New("InvalidAddress.NotFound", "Address '%s' is not available.", ip)
@@ -105,7 +98,8 @@ func (a *API) allocateAddress(c *action.Call, in *gen.AllocateAddressRequest) (*
 	} else if ip, err = lifecycle.PickPublicAddress(c.Tx, a.deps.PublicPool); err != nil {
 		return nil, apierr.New("InsufficientAddressCapacity", "There is no free public address: %v.", err)
 	}
-	e := &model.ElasticIP{ID: ids.New(ids.Address), Owned: c.Owner(), PublicIP: ip, Created: c.Now(), Tags: tags["elastic-ip"].Clone()}
+	tags := resource.NewTags(in.TagSpecifications, "elastic-ip")
+	e := &model.ElasticIP{ID: ids.New(ids.Address), Owned: c.Owner(), PublicIP: ip, Created: c.Now(), Tags: tags}
 	return &gen.AllocateAddressResult{
 		AllocationId: &e.ID, PublicIp: new(ip.String()), Domain: new(domainVPC), PublicIpv4Pool: new(poolOwner), NetworkBorderGroup: &e.Region,
 	}, store.ElasticIPs.Put(c.Tx, e)
@@ -128,7 +122,7 @@ func checkAssociateAddress(in *gen.AssociateAddressRequest) error {
 // addressOf finds the Elastic IP of a request by either of its names.
 func addressOf(c *action.Call, id, public *string) (*model.ElasticIP, error) {
 	if id != nil {
-		return getAddress(c, *id)
+		return resource.ElasticIPs.Require(c, *id)
 	}
 	e := store.ElasticIPs.First(c, "public", *public)
 	if e == nil || !e.OwnedBy(c.Account, c.Region) {
@@ -228,7 +222,7 @@ func (a *API) releaseAddress(c *action.Call, in *gen.ReleaseAddressRequest) (*ge
 	if in.AllocationId == nil {
 		return nil, resource.MissingParameter("allocationId")
 	}
-	e, err := getAddress(c, *in.AllocationId)
+	e, err := resource.ElasticIPs.Require(c, *in.AllocationId)
 	switch {
 	case err != nil:
 		return nil, err
@@ -242,30 +236,19 @@ func (a *API) releaseAddress(c *action.Call, in *gen.ReleaseAddressRequest) (*ge
 
 type addressRow = resource.RowWithReader[*model.ElasticIP]
 
-var addressListing = &resource.Listing[addressRow]{
-	Action: "DescribeAddresses",
-	Kind:   resource.AddressKind,
-	Rows:   resource.RowsWithReader(store.ElasticIPs),
-	Get:    resource.RowWithReaderByID(store.ElasticIPs),
-	ID:     func(e addressRow) string { return e.Row.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 1000},
-	Filters: wire.FilterTable[addressRow]{
-		Tags: func(e addressRow) map[string]string { return e.Row.Tags },
-		Fields: map[string]func(addressRow) []string{
-			"allocation-id":        func(e addressRow) []string { return resource.StringValue(e.Row.ID) },
-			"association-id":       func(e addressRow) []string { return resource.StringValue(e.Row.Association) },
-			"domain":               resource.ConstantValue[addressRow](domainVPC),
-			"instance-id":          func(e addressRow) []string { return resource.StringValue(ptr.Val(toAddress(e).InstanceId)) },
-			"network-border-group": func(e addressRow) []string { return resource.StringValue(e.Row.Region) },
-			"network-interface-id": func(e addressRow) []string { return resource.StringValue(e.Row.Interface) },
-			"network-interface-owner-id": func(e addressRow) []string {
-				return resource.StringValue(ptr.Val(toAddress(e).NetworkInterfaceOwnerId))
-			},
-			"private-ip-address": func(e addressRow) []string { return resource.AddrValue(e.Row.PrivateIP) },
-			"public-ip":          func(e addressRow) []string { return resource.AddrValue(e.Row.PublicIP) },
-		},
+var addressListing = resource.ElasticIPs.ListingWithReader("DescribeAddresses", wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[addressRow]{
+	"allocation-id":        func(e addressRow) []string { return resource.StringValue(e.Row.ID) },
+	"association-id":       func(e addressRow) []string { return resource.StringValue(e.Row.Association) },
+	"domain":               resource.ConstantValue[addressRow](domainVPC),
+	"instance-id":          func(e addressRow) []string { return resource.StringValue(ptr.Val(toAddress(e).InstanceId)) },
+	"network-border-group": func(e addressRow) []string { return resource.StringValue(e.Row.Region) },
+	"network-interface-id": func(e addressRow) []string { return resource.StringValue(e.Row.Interface) },
+	"network-interface-owner-id": func(e addressRow) []string {
+		return resource.StringValue(ptr.Val(toAddress(e).NetworkInterfaceOwnerId))
 	},
-}
+	"private-ip-address": func(e addressRow) []string { return resource.AddrValue(e.Row.PrivateIP) },
+	"public-ip":          func(e addressRow) []string { return resource.AddrValue(e.Row.PublicIP) },
+})
 
 func (a *API) describeAddresses(c *action.Call, in *gen.DescribeAddressesRequest) (*gen.DescribeAddressesResult, error) {
 	wanted := slices.Clone(in.AllocationIds)
@@ -276,11 +259,8 @@ func (a *API) describeAddresses(c *action.Call, in *gen.DescribeAddressesRequest
 		}
 		wanted = append(wanted, e.ID)
 	}
-	rows, _, err := addressListing.Page(c, resource.Selection{IDs: wanted, Filters: in.Filters, MaxResults: nil, NextToken: nil})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeAddressesResult{Addresses: resource.Convert(rows, toAddress)}, nil
+	rows, _, err := addressListing.Page(c, wanted, in.Filters, nil, nil)
+	return &gen.DescribeAddressesResult{Addresses: kit.Map(rows, toAddress)}, err
 }
 
 func toAddress(row addressRow) *gen.Address {
@@ -302,11 +282,8 @@ func (a *API) describeAddressesAttribute(c *action.Call, in *gen.DescribeAddress
 	}
 	l := *addressListing
 	l.Action = "DescribeAddressesAttribute"
-	rows, next, err := l.Page(c, resource.Selection{IDs: in.AllocationIds, Filters: nil, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeAddressesAttributeResult{Addresses: resource.Convert(rows, func(e addressRow) *gen.AddressAttribute { return toAddressName(e.Row) }), NextToken: next}, nil
+	rows, next, err := l.Page(c, in.AllocationIds, nil, in.MaxResults, in.NextToken)
+	return &gen.DescribeAddressesAttributeResult{Addresses: kit.Map(rows, func(e addressRow) *gen.AddressAttribute { return toAddressName(e.Row) }), NextToken: next}, err
 }
 
 func toAddressName(e *model.ElasticIP) *gen.AddressAttribute {
@@ -314,7 +291,7 @@ func toAddressName(e *model.ElasticIP) *gen.AddressAttribute {
 }
 
 func (a *API) modifyAddressAttribute(c *action.Call, in *gen.ModifyAddressAttributeRequest) (*gen.ModifyAddressAttributeResult, error) {
-	e, err := getAddress(c, *in.AllocationId)
+	e, err := resource.ElasticIPs.Require(c, *in.AllocationId)
 	if err != nil {
 		return nil, err
 	}
@@ -326,7 +303,7 @@ func (a *API) modifyAddressAttribute(c *action.Call, in *gen.ModifyAddressAttrib
 }
 
 func (a *API) resetAddressAttribute(c *action.Call, in *gen.ResetAddressAttributeRequest) (*gen.ResetAddressAttributeResult, error) {
-	e, err := getAddress(c, *in.AllocationId)
+	e, err := resource.ElasticIPs.Require(c, *in.AllocationId)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -28,12 +29,7 @@ func parseBlock(parameter, s string) (netip.Prefix, error) {
 // sized reports whether a block has a size that VPCs and subnets may have.
 func sized(p netip.Prefix) bool { return p.Bits() >= largestBlock && p.Bits() <= smallestBlock }
 
-func prefixes(all ...string) (out []netip.Prefix) {
-	for _, s := range all {
-		out = append(out, netip.MustParsePrefix(s))
-	}
-	return out
-}
+func prefixes(all ...string) []netip.Prefix { return kit.Map(all, netip.MustParsePrefix) }
 
 var (
 	// noVPC are the ranges that no VPC can be in: they mean something else to every host.

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -26,8 +27,7 @@ func checkCreateCIDRReservation(in *gen.CreateSubnetCidrReservationRequest) erro
 	if _, err := parseBlock("cidr", *in.Cidr); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "subnet-cidr-reservation")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "subnet-cidr-reservation")
 }
 
 func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRequest) (*gen.CreateSubnetCidrReservationResult, error) {
@@ -42,7 +42,7 @@ func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRe
 	if err != nil {
 		return nil, err
 	}
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
@@ -60,40 +60,27 @@ func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRe
 }
 
 func deleteCIDRReservation(c *action.Call, in *gen.DeleteSubnetCidrReservationRequest) (*gen.DeleteSubnetCidrReservationResult, error) {
-	x, err := resource.Require(c, resource.CIDRReservationKind, store.CIDRReservations, *in.SubnetCidrReservationId)
+	x, err := resource.CIDRReservations.Require(c, *in.SubnetCidrReservationId)
 	if err != nil {
 		return nil, err
 	}
 	return &gen.DeleteSubnetCidrReservationResult{DeletedSubnetCidrReservation: toCIDRReservation(x)}, store.CIDRReservations.Delete(c.Tx, x.ID)
 }
 
-var cidrReservationListing = &resource.Listing[*model.CIDRReservation]{
-	Action: "GetSubnetCidrReservations",
-	Kind:   resource.CIDRReservationKind,
-	Rows:   resource.OwnedRows(store.CIDRReservations),
-	Get:    resource.OwnedByID(store.CIDRReservations),
-	ID:     func(x *model.CIDRReservation) string { return x.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[*model.CIDRReservation]{
-		Tags: func(x *model.CIDRReservation) map[string]string { return x.Tags },
-		Fields: map[string]func(*model.CIDRReservation) []string{
-			"reservationType": func(x *model.CIDRReservation) []string { return resource.StringValue(x.Type) },
-			"subnet-id":       func(x *model.CIDRReservation) []string { return resource.StringValue(x.Subnet) },
-		},
-	},
-}
+var cidrReservationListing = resource.CIDRReservations.Listing("GetSubnetCidrReservations", wire.PageLimits{Min: 5, Max: 1000},
+	resource.Fields[*model.CIDRReservation]{
+		"reservationType": func(x *model.CIDRReservation) []string { return resource.StringValue(x.Type) },
+		"subnet-id":       func(x *model.CIDRReservation) []string { return resource.StringValue(x.Subnet) },
+	})
 
 func getCIDRReservations(c *action.Call, in *gen.GetSubnetCidrReservationsRequest) (*gen.GetSubnetCidrReservationsResult, error) {
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
 	of := append([]*gen.Filter{{Name: new("subnet-id"), Values: []string{s.ID}}}, in.Filters...)
-	rows, next, err := cidrReservationListing.Page(c, resource.Selection{IDs: nil, Filters: of, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.GetSubnetCidrReservationsResult{SubnetIpv4CidrReservations: resource.Convert(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next}, nil
+	rows, next, err := cidrReservationListing.Page(c, nil, of, in.MaxResults, in.NextToken)
+	return &gen.GetSubnetCidrReservationsResult{SubnetIpv4CidrReservations: kit.Map(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next}, err
 }
 
 func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {

@@ -1,7 +1,6 @@
 package vpc
 
 import (
-	"iter"
 	"net"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -9,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -28,8 +28,7 @@ func checkCreateConnectEndpoint(in *gen.CreateInstanceConnectEndpointRequest) er
 	if ptr.Val(in.PreserveClientIp) {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: PreserveClientIp. Guests see the endpoint's own address, which its security groups stand for.")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
 }
 
 func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnectEndpointRequest) (*gen.CreateInstanceConnectEndpointResult, error) {
@@ -40,7 +39,7 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 	if err != nil {
 		return nil, err
 	}
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
@@ -69,11 +68,8 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 }
 
 func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnectEndpointRequest) (*gen.DeleteInstanceConnectEndpointResult, error) {
-	if err := resource.ConnectEndpointKind.Check(*in.InstanceConnectEndpointId); err != nil {
+	if _, err := connectEndpointListing.One(c, *in.InstanceConnectEndpointId); err != nil {
 		return nil, err
-	}
-	if _, ok := connectEndpoint(c, *in.InstanceConnectEndpointId); !ok {
-		return nil, resource.ConnectEndpointKind.NotFound(*in.InstanceConnectEndpointId)
 	}
 	if err := lifecycle.EndNAT(c.Tx, *in.InstanceConnectEndpointId); err != nil {
 		return nil, err
@@ -82,52 +78,24 @@ func (a *API) deleteConnectEndpoint(c *action.Call, in *gen.DeleteInstanceConnec
 	return &gen.DeleteInstanceConnectEndpointResult{InstanceConnectEndpoint: a.toConnectEndpoint(natRow{Row: e, Reader: c})}, nil
 }
 
-// connectEndpoint returns one of the caller's endpoints. Unlike a NAT gateway, one that has ended is not shown.
-func connectEndpoint(c *action.Call, id string) (natRow, bool) {
-	e, ok := resource.RowWithReaderByID(store.ConnectEndpoints)(c, id)
-	return e, ok && e.Row.State != model.NATDeleted
-}
-
-func connectEndpoints(c *action.Call) iter.Seq[natRow] {
-	return func(yield func(natRow) bool) {
-		for e := range resource.RowsWithReader(store.ConnectEndpoints)(c) {
-			if e.Row.State != model.NATDeleted && !yield(e) {
-				return
-			}
-		}
-	}
-}
-
 // connectStates are the states of endpoints in EC2's words.
 var connectStates = map[string]string{
 	model.NATPending: "create-in-progress", model.NATAvailable: "create-complete", model.NATFailed: "create-failed",
 	model.NATDeleting: "delete-in-progress", model.NATDeleted: "delete-complete",
 }
 
-var connectEndpointListing = &resource.Listing[natRow]{
-	Action: "DescribeInstanceConnectEndpoints",
-	Kind:   resource.ConnectEndpointKind,
-	Rows:   connectEndpoints,
-	Get:    connectEndpoint,
-	ID:     func(e natRow) string { return e.Row.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 50},
-	Filters: wire.FilterTable[natRow]{
-		Tags: func(e natRow) map[string]string { return e.Row.Tags },
-		Fields: map[string]func(natRow) []string{
-			"instance-connect-endpoint-id": func(e natRow) []string { return resource.StringValue(e.Row.ID) },
-			"state":                        func(e natRow) []string { return resource.StringValue(connectStates[e.Row.State]) },
-			"subnet-id":                    func(e natRow) []string { return resource.StringValue(e.Row.Subnet) },
-			"vpc-id":                       func(e natRow) []string { return resource.StringValue(e.Row.VPC) },
-		},
-	},
-}
+// connectEndpointListing hides the endpoints that have ended. NAT gateways differ in this.
+var connectEndpointListing = resource.ConnectEndpoints.ListingWithReader("DescribeInstanceConnectEndpoints", wire.PageLimits{Min: 1, Max: 50},
+	resource.Fields[natRow]{
+		"instance-connect-endpoint-id": func(e natRow) []string { return resource.StringValue(e.Row.ID) },
+		"state":                        func(e natRow) []string { return resource.StringValue(connectStates[e.Row.State]) },
+		"subnet-id":                    func(e natRow) []string { return resource.StringValue(e.Row.Subnet) },
+		"vpc-id":                       func(e natRow) []string { return resource.StringValue(e.Row.VPC) },
+	}).Only(func(e natRow) bool { return e.Row.State != model.NATDeleted })
 
 func (a *API) describeConnectEndpoints(c *action.Call, in *gen.DescribeInstanceConnectEndpointsRequest) (*gen.DescribeInstanceConnectEndpointsResult, error) {
-	rows, next, err := connectEndpointListing.Page(c, resource.Selection{IDs: in.InstanceConnectEndpointIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeInstanceConnectEndpointsResult{InstanceConnectEndpoints: resource.Convert(rows, a.toConnectEndpoint), NextToken: next}, nil
+	rows, next, err := connectEndpointListing.Page(c, in.InstanceConnectEndpointIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeInstanceConnectEndpointsResult{InstanceConnectEndpoints: kit.Map(rows, a.toConnectEndpoint), NextToken: next}, err
 }
 
 func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
@@ -144,14 +112,12 @@ func (a *API) toConnectEndpoint(row natRow) *gen.Ec2InstanceConnectEndpoint {
 		out.SecurityGroupIds = eni.Groups
 	}
 	// Clients open tunnels at port 443 of this name. Where the API has another port, what leads there is the operator's.
-	for _, r := range a.cloud.Regions {
-		if r.Name == e.Region {
-			host, _, err := net.SplitHostPort(r.Endpoint)
-			if err != nil {
-				host = r.Endpoint
-			}
-			out.DnsName = ptr.NonZero(host)
+	if r := a.cloud.Region(e.Region); r != nil {
+		host, _, err := net.SplitHostPort(r.Endpoint)
+		if err != nil {
+			host = r.Endpoint
 		}
+		out.DnsName = ptr.NonZero(host)
 	}
 	return out
 }

@@ -25,8 +25,7 @@ func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
 		if _, err := parseDHCPOptions(in.DhcpConfigurations); err != nil {
 			return err
 		}
-		_, err := resource.ParseTagSpecs(in.TagSpecifications, "dhcp-options")
-		return err
+		return resource.CheckTagSpecs(in.TagSpecifications, "dhcp-options")
 	})
 	wire.Handle(r, spec("DeleteDhcpOptions"), a.deleteDhcpOptions)
 	wire.Handle(r, spec("AssociateDhcpOptions"), a.associateDhcpOptions)
@@ -80,15 +79,8 @@ const maxDHCPText = 255
 // validDomains takes domain names, several with spaces between them: guests that can
 // search several take the option so.
 func validDomains(s string) bool {
-	if s == "" || len(s) > maxDHCPText {
-		return false
-	}
-	for _, name := range strings.Split(s, " ") {
-		if !validDomain(name) {
-			return false
-		}
-	}
-	return true
+	invalid := func(name string) bool { return !validDomain(name) }
+	return s != "" && len(s) <= maxDHCPText && !slices.ContainsFunc(strings.Split(s, " "), invalid)
 }
 
 func validDomain(s string) bool {
@@ -152,7 +144,7 @@ func (a *API) createDhcpOptions(c *action.Call, in *gen.CreateDhcpOptionsRequest
 }
 
 func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest) (*gen.DeleteDhcpOptionsResult, error) {
-	d, err := resource.Require(c, resource.DHCPOptionsKind, store.DHCPOptions, ptr.Val(in.DhcpOptionsId))
+	d, err := resource.DHCPOptions.Require(c, ptr.Val(in.DhcpOptionsId))
 	if err != nil {
 		return nil, err
 	}
@@ -168,13 +160,13 @@ func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest
 func (a *API) associateDhcpOptions(c *action.Call, in *gen.AssociateDhcpOptionsRequest) (*gen.AssociateDhcpOptionsResult, error) {
 	set := ptr.Val(in.DhcpOptionsId)
 	if set != noDHCPOptions {
-		d, err := resource.Require(c, resource.DHCPOptionsKind, store.DHCPOptions, set)
+		d, err := resource.DHCPOptions.Require(c, set)
 		if err != nil {
 			return nil, err
 		}
 		set = d.ID
 	}
-	vpc, err := getVPC(c, ptr.Val(in.VpcId))
+	vpc, err := resource.VPCs.Require(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -28,58 +29,48 @@ func (a *API) registerInterfaces(r *wire.Registry[*action.Call]) {
 // InterfaceRow is a network interface as filters see it.
 type InterfaceRow = resource.RowWithReader[*model.Interface]
 
-var interfaceListing = &resource.Listing[InterfaceRow]{
-	Action: "DescribeNetworkInterfaces",
-	Kind:   resource.InterfaceKind,
-	Rows:   resource.RowsWithReader(store.Interfaces),
-	Get:    resource.RowWithReaderByID(store.Interfaces),
-	ID:     func(i InterfaceRow) string { return i.Row.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[InterfaceRow]{
-		Tags: func(i InterfaceRow) map[string]string { return i.Row.Tags },
-		Fields: map[string]func(InterfaceRow) []string{
-			"addresses.association.owner-id":  eachAddress(func(x heldAddress) []string { return resource.StringValue(x.owner()) }),
-			"addresses.association.public-ip": eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.public) }),
-			"addresses.primary":               eachAddress(func(x heldAddress) []string { return resource.BoolValue(x.primary) }),
-			"addresses.private-ip-address":    eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.private) }),
-			"association.allocation-id":       eachAddress(func(x heldAddress) []string { return resource.StringValue(x.elastic.ID) }),
-			"association.association-id":      eachAddress(func(x heldAddress) []string { return resource.StringValue(x.elastic.Association) }),
-			"association.ip-owner-id":         eachAddress(func(x heldAddress) []string { return resource.StringValue(x.owner()) }),
-			"association.public-dns-name":     eachAddress(func(x heldAddress) []string { return resource.StringValue(x.publicName()) }),
-			"association.public-ip":           eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.public) }),
-			"availability-zone":               func(i InterfaceRow) []string { return resource.StringValue(i.Row.Zone) },
-			"availability-zone-id":            func(i InterfaceRow) []string { return resource.StringValue(model.ZoneID(i.Row.Zone)) },
-			"description":                     func(i InterfaceRow) []string { return []string{i.Row.Description} },
-			"group-id":                        func(i InterfaceRow) []string { return i.Row.Groups },
-			"group-name":                      InterfaceGroupNames,
-			"interface-type":                  func(i InterfaceRow) []string { return resource.StringValue(interfaceType(i.Row)) },
-			"mac-address":                     func(i InterfaceRow) []string { return resource.StringValue(i.Row.MAC) },
-			"network-interface-id":            func(i InterfaceRow) []string { return resource.StringValue(i.Row.ID) },
-			"operator.managed":                resource.ConstantValue[InterfaceRow]("false"),
-			"owner-id":                        func(i InterfaceRow) []string { return resource.StringValue(i.Row.Account) },
-			"private-dns-name":                func(i InterfaceRow) []string { return resource.StringValue(privateName(i.Row)) },
-			"private-ip-address":              eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.private) }),
-			"requester-id":                    func(i InterfaceRow) []string { return resource.StringValue(ptr.Val(requesterID(i.Row))) },
-			"requester-managed":               func(i InterfaceRow) []string { return resource.BoolValue(IsRequesterManaged(i.Row)) },
-			"source-dest-check":               func(i InterfaceRow) []string { return resource.BoolValue(i.Row.SourceDestCheck) },
-			"status":                          func(i InterfaceRow) []string { return resource.StringValue(interfaceStatus(i.Row)) },
-			"subnet-id":                       func(i InterfaceRow) []string { return resource.StringValue(i.Row.Subnet) },
-			"vpc-id":                          func(i InterfaceRow) []string { return resource.StringValue(i.Row.VPC) },
+var interfaceListing = resource.Interfaces.ListingWithReader("DescribeNetworkInterfaces", wire.PageLimits{Min: 5, Max: 1000},
+	resource.Fields[InterfaceRow]{
+		"addresses.association.owner-id":  eachAddress(func(x heldAddress) []string { return resource.StringValue(x.owner()) }),
+		"addresses.association.public-ip": eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.public) }),
+		"addresses.primary":               eachAddress(func(x heldAddress) []string { return resource.BoolValue(x.primary) }),
+		"addresses.private-ip-address":    eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.private) }),
+		"association.allocation-id":       eachAddress(func(x heldAddress) []string { return resource.StringValue(x.elastic.ID) }),
+		"association.association-id":      eachAddress(func(x heldAddress) []string { return resource.StringValue(x.elastic.Association) }),
+		"association.ip-owner-id":         eachAddress(func(x heldAddress) []string { return resource.StringValue(x.owner()) }),
+		"association.public-dns-name":     eachAddress(func(x heldAddress) []string { return resource.StringValue(x.publicName()) }),
+		"association.public-ip":           eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.public) }),
+		"availability-zone":               func(i InterfaceRow) []string { return resource.StringValue(i.Row.Zone) },
+		"availability-zone-id":            func(i InterfaceRow) []string { return resource.StringValue(model.ZoneID(i.Row.Zone)) },
+		"description":                     func(i InterfaceRow) []string { return []string{i.Row.Description} },
+		"group-id":                        func(i InterfaceRow) []string { return i.Row.Groups },
+		"group-name":                      InterfaceGroupNames,
+		"interface-type":                  func(i InterfaceRow) []string { return resource.StringValue(interfaceType(i.Row)) },
+		"mac-address":                     func(i InterfaceRow) []string { return resource.StringValue(i.Row.MAC) },
+		"network-interface-id":            func(i InterfaceRow) []string { return resource.StringValue(i.Row.ID) },
+		"operator.managed":                resource.ConstantValue[InterfaceRow]("false"),
+		"owner-id":                        func(i InterfaceRow) []string { return resource.StringValue(i.Row.Account) },
+		"private-dns-name":                func(i InterfaceRow) []string { return resource.StringValue(privateName(i.Row)) },
+		"private-ip-address":              eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.private) }),
+		"requester-id":                    func(i InterfaceRow) []string { return resource.StringValue(ptr.Val(requesterID(i.Row))) },
+		"requester-managed":               func(i InterfaceRow) []string { return resource.BoolValue(IsRequesterManaged(i.Row)) },
+		"source-dest-check":               func(i InterfaceRow) []string { return resource.BoolValue(i.Row.SourceDestCheck) },
+		"status":                          func(i InterfaceRow) []string { return resource.StringValue(interfaceStatus(i.Row)) },
+		"subnet-id":                       func(i InterfaceRow) []string { return resource.StringValue(i.Row.Subnet) },
+		"vpc-id":                          func(i InterfaceRow) []string { return resource.StringValue(i.Row.VPC) },
 
-			"attachment.attach-time":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.TimeValue(ptr.Val(t.AttachTime)) }),
-			"attachment.attachment-id":         ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(ptr.Val(t.AttachmentId)) }),
-			"attachment.delete-on-termination": ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.BoolValue(*t.DeleteOnTermination) }),
-			"attachment.device-index":          ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.IntValue(*t.DeviceIndex) }),
-			"attachment.instance-id":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(ptr.Val(t.InstanceId)) }),
-			"attachment.instance-owner-id":     ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(*t.InstanceOwnerId) }),
-			"attachment.status":                ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(*t.Status) }),
-			"attachment.nat-gateway-id":        natGatewayOf,
+		"attachment.attach-time":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.TimeValue(ptr.Val(t.AttachTime)) }),
+		"attachment.attachment-id":         ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(ptr.Val(t.AttachmentId)) }),
+		"attachment.delete-on-termination": ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.BoolValue(*t.DeleteOnTermination) }),
+		"attachment.device-index":          ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.IntValue(*t.DeviceIndex) }),
+		"attachment.instance-id":           ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(ptr.Val(t.InstanceId)) }),
+		"attachment.instance-owner-id":     ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(*t.InstanceOwnerId) }),
+		"attachment.status":                ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(*t.Status) }),
+		"attachment.nat-gateway-id":        natGatewayOf,
 
-			"ipv6-addresses.ipv6-address": resource.NoValue[InterfaceRow],
-			"operator.principal":          resource.NoValue[InterfaceRow],
-		},
-	},
-}
+		"ipv6-addresses.ipv6-address": resource.NoValue[InterfaceRow],
+		"operator.principal":          resource.NoValue[InterfaceRow],
+	})
 
 // poolOwner owns the public addresses that are nobody's Elastic IP, as EC2 names it.
 const poolOwner = "amazon"
@@ -133,11 +124,11 @@ func (x heldAddress) publicName() string {
 	if !x.public.IsValid() || !x.named {
 		return ""
 	}
-	return publicDNSName(x.public, x.region)
+	return model.PublicHostname(x.public, x.region)
 }
 
 func (x heldAddress) privateName() string {
-	return privateDNSName(x.private) + "." + privateDomain(x.region)
+	return model.PrivateHostname(x.private) + "." + model.PrivateDomain(x.region)
 }
 
 func (x heldAddress) association() *gen.NetworkInterfaceAssociation {
@@ -151,20 +142,12 @@ func (x heldAddress) association() *gen.NetworkInterfaceAssociation {
 }
 
 func eachAddress(of func(heldAddress) []string) func(InterfaceRow) []string {
-	return func(i InterfaceRow) (out []string) {
-		for _, x := range heldAddresses(i.Reader, i.Row) {
-			out = append(out, of(x)...)
-		}
-		return out
-	}
+	return resource.Each(func(i InterfaceRow) []heldAddress { return heldAddresses(i.Reader, i.Row) }, of)
 }
 
 // InterfaceGroupNames returns the names of an interface's security groups.
-func InterfaceGroupNames(i InterfaceRow) (names []string) {
-	for _, g := range GroupIdentifiers(i.Reader, i.Row.Groups) {
-		names = append(names, *g.GroupName)
-	}
-	return names
+func InterfaceGroupNames(i InterfaceRow) []string {
+	return kit.Map(GroupIdentifiers(i.Reader, i.Row.Groups), func(g *gen.GroupIdentifier) string { return *g.GroupName })
 }
 
 func ofAttachment(of func(*gen.NetworkInterfaceAttachment) []string) func(InterfaceRow) []string {
@@ -235,20 +218,13 @@ func interfaceStatus(i *model.Interface) string {
 
 // privateName is the private DNS name of an interface, in full.
 func privateName(i *model.Interface) string {
-	return privateDNSName(i.PrivateIP) + "." + privateDomain(i.Region)
+	return model.PrivateHostname(i.PrivateIP) + "." + model.PrivateDomain(i.Region)
 }
 
-func privateDNSName(a netip.Addr) string               { return model.PrivateHostname(a) }
-func privateDomain(region string) string               { return model.PrivateDomain(region) }
-func publicDNSName(a netip.Addr, region string) string { return model.PublicHostname(a, region) }
-
 func (a *API) describeNetworkInterfaces(c *action.Call, in *gen.DescribeNetworkInterfacesRequest) (*gen.DescribeNetworkInterfacesResult, error) {
-	rows, next, err := interfaceListing.Page(c, resource.Selection{IDs: in.NetworkInterfaceIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
+	rows, next, err := interfaceListing.Page(c, in.NetworkInterfaceIds, in.Filters, in.MaxResults, in.NextToken)
 	to := func(i InterfaceRow) *gen.NetworkInterface { return toInterface(c, i.Row) }
-	return &gen.DescribeNetworkInterfacesResult{NetworkInterfaces: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.DescribeNetworkInterfacesResult{NetworkInterfaces: kit.Map(rows, to), NextToken: next}, err
 }
 
 // toInterface shows an interface as DescribeNetworkInterfaces does.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -23,10 +24,7 @@ const maxAddressesUnattached = 50
 
 func (a *API) registerInterfaceAddresses(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "AssignPrivateIpAddresses", Resource: "network-interface", Mutates: true}, a.assignPrivateIPAddresses)
-	wire.Check(r, "AssignPrivateIpAddresses", func(in *gen.AssignPrivateIpAddressesRequest) error {
-		_, err := checkAssign(in)
-		return err
-	})
+	wire.Check(r, "AssignPrivateIpAddresses", resource.Parses(checkAssign))
 	wire.Handle(r, wire.Spec{Name: "UnassignPrivateIpAddresses", Resource: "network-interface", Mutates: true}, a.unassignPrivateIPAddresses)
 }
 
@@ -174,7 +172,7 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 	if err != nil {
 		return nil, err
 	}
-	subnet, err := GetSubnet(c, i.Subnet)
+	subnet, err := resource.Subnets.Require(c, i.Subnet)
 	if err != nil {
 		return nil, err
 	}
@@ -305,13 +303,7 @@ func (a *API) unassignPrivateIPAddresses(c *action.Call, in *gen.UnassignPrivate
 	return &gen.UnassignPrivateIpAddressesResult{}, store.Interfaces.Put(c.Tx, &next)
 }
 
-func joinAddrs(all []netip.Addr) string {
-	var out []string
-	for _, a := range all {
-		out = append(out, a.String())
-	}
-	return strings.Join(out, ", ")
-}
+func joinAddrs(all []netip.Addr) string { return strings.Join(kit.Map(all, netip.Addr.String), ", ") }
 
 // AssignPublicAddresses gives a public address to each of the interfaces that asks for one.
 func (a *API) AssignPublicAddresses(c *action.Call, enis []string) error {

@@ -28,15 +28,10 @@ func (a *API) registerInterfaceAttributes(r *wire.Registry[*action.Call]) {
 
 // checkModifyInterface wants exactly one attribute in a request.
 func checkModifyInterface(in *gen.ModifyNetworkInterfaceAttributeRequest) error {
-	n := 0
-	for _, said := range []bool{
+	n := countTrue(
 		in.Attachment != nil, in.Description != nil, in.Groups != nil, in.SourceDestCheck != nil, in.AssociatePublicIpAddress != nil,
 		in.EnaSrdSpecification != nil, in.EnablePrimaryIpv6 != nil, in.ConnectionTrackingSpecification != nil,
-	} {
-		if said {
-			n++
-		}
-	}
+	)
 	switch {
 	case n == 0:
 		return apierr.New("InvalidParameterCombination", "No attributes specified.")
@@ -113,7 +108,7 @@ func (a *API) setAutoPublic(c *action.Call, i *model.Interface, on bool) error {
 }
 
 func (a *API) describeNetworkInterfaceAttribute(c *action.Call, in *gen.DescribeNetworkInterfaceAttributeRequest) (*gen.DescribeNetworkInterfaceAttributeResult, error) {
-	i, err := GetInterface(c, ptr.Val(in.NetworkInterfaceId))
+	i, err := resource.Interfaces.Require(c, ptr.Val(in.NetworkInterfaceId))
 	if err != nil {
 		return nil, err
 	}

@@ -48,8 +48,7 @@ func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
 	if _, err := ParseAddressRequest(in.PrivateIpAddress, in.PrivateIpAddresses, in.SecondaryPrivateIpAddressCount); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "network-interface")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "network-interface")
 }
 
 // maxInterfaceText is how long an interface's description may be.
@@ -67,7 +66,7 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if err := checkCreateNetworkInterface(in); err != nil {
 		return nil, err
 	}
-	subnet, err := GetSubnet(c, ptr.Val(in.SubnetId))
+	subnet, err := resource.Subnets.Require(c, ptr.Val(in.SubnetId))
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +74,7 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckRegionQuota(c, quotaInterfaces, store.Interfaces.Count(c, "account", c.Account), func() int { return resource.Count(resource.OwnedRows(store.Interfaces)(c), nil) }); err != nil {
+	if err := resource.CheckRegionQuota(c, a.cloud, quotaInterfaces, resource.Interfaces); err != nil {
 		return nil, err
 	}
 	wanted, err := ParseAddressRequest(in.PrivateIpAddress, in.PrivateIpAddresses, in.SecondaryPrivateIpAddressCount)
@@ -85,13 +84,10 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if wanted.Total() > maxAddressesUnattached {
 		return nil, AddressLimitExceeded()
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "network-interface")
-	if err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "network-interface")
 	i, err := CreateInterface(c.Tx, c.Owner(), InterfaceSpec{
 		Subnet: subnet, PrivateIP: wanted.Primary, Secondary: wanted.Secondary, SecondaryCount: wanted.SecondaryCount,
-		Groups: groups, Description: ptr.Val(in.Description), SourceDestCheck: true, Tags: tags["network-interface"],
+		Groups: groups, Description: ptr.Val(in.Description), SourceDestCheck: true, Tags: tags,
 	})
 	if apierr.Is(err, "InvalidIPAddress.InUse") { // which a launch says in other words
 		return nil, apierr.New("InvalidIPAddress.InUse", "The specified address is already in use.")
@@ -119,7 +115,7 @@ func (a *API) attachNetworkInterface(c *action.Call, in *gen.AttachNetworkInterf
 	if err := checkAttachNetworkInterface(in); err != nil {
 		return nil, err
 	}
-	eni, err := GetInterface(c, ptr.Val(in.NetworkInterfaceId))
+	eni, err := resource.Interfaces.Require(c, ptr.Val(in.NetworkInterfaceId))
 	if err != nil {
 		return nil, err
 	}
@@ -148,10 +144,8 @@ func (a *API) attachNetworkInterface(c *action.Call, in *gen.AttachNetworkInterf
 	}
 	changed := *i.Instance
 	changed.Interfaces = byDeviceIndex(c, append(slices.Clone(i.Interfaces), eni.ID))
-	if err := store.Instances.Put(c.Tx, &changed); err != nil {
-		return nil, err
-	}
-	return &gen.AttachNetworkInterfaceResult{AttachmentId: &next.AttachmentID, NetworkCardIndex: new(int64(0))}, nil
+	err = store.Instances.Put(c.Tx, &changed)
+	return &gen.AttachNetworkInterfaceResult{AttachmentId: &next.AttachmentID, NetworkCardIndex: new(int64(0))}, err
 }
 
 // fits refuses an interface that an instance cannot take at a device index.
@@ -235,7 +229,7 @@ func RequesterManagedError() error {
 
 // changeable returns the caller's interface, unless it is a service's.
 func changeable(c *action.Call, id *string) (*model.Interface, error) {
-	i, err := GetInterface(c, ptr.Val(id))
+	i, err := resource.Interfaces.Require(c, ptr.Val(id))
 	if err == nil && IsRequesterManaged(i) {
 		return nil, RequesterManagedError()
 	}

@@ -1,6 +1,11 @@
 package vpc
 
-import "github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+import (
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+)
 
 // InstanceFilters returns the network-interface.* filters of DescribeInstances, as functions of one interface.
 // Most of them are filters of DescribeNetworkInterfaces under another name.
@@ -23,17 +28,7 @@ func InstanceFilters() map[string]func(InterfaceRow) []string {
 	all["network-interface.attachment.network-card-index"] = resource.ConstantValue[InterfaceRow]("0")
 	all["network-interface.deny-all-igw-traffic"] = resource.ConstantValue[InterfaceRow]("false")
 	all["network-interface.ipv6-native"] = resource.ConstantValue[InterfaceRow]("false")
-	all["network-interface.tag-key"] = func(e InterfaceRow) (out []string) {
-		for k := range e.Row.Tags {
-			out = append(out, k)
-		}
-		return out
-	}
-	all["network-interface.tag-value"] = func(e InterfaceRow) (out []string) {
-		for _, v := range e.Row.Tags {
-			out = append(out, v)
-		}
-		return out
-	}
+	all["network-interface.tag-key"] = func(e InterfaceRow) []string { return slices.Collect(maps.Keys(e.Row.Tags)) }
+	all["network-interface.tag-value"] = func(e InterfaceRow) []string { return slices.Collect(maps.Values(e.Row.Tags)) }
 	return all
 }

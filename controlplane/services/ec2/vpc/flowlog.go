@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -102,7 +103,7 @@ func parseFlowLog(in *gen.CreateFlowLogsRequest, account string) (f model.FlowLo
 			return f, err
 		}
 	}
-	if _, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc-flow-log"); err != nil {
+	if err := resource.CheckTagSpecs(in.TagSpecifications, "vpc-flow-log"); err != nil {
 		return f, err
 	}
 	f = model.FlowLog{
@@ -165,10 +166,6 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 	if err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc-flow-log")
-	if err != nil {
-		return nil, err
-	}
 	out := &gen.CreateFlowLogsResult{ClientToken: in.ClientToken, FlowLogIds: []string{}, Unsuccessful: []*gen.UnsuccessfulItem{}}
 	for _, id := range in.ResourceIds {
 		if err := a.mayLog(c, *in.ResourceType, id, f); err != nil {
@@ -176,7 +173,8 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 			continue
 		}
 		row := f
-		row.ID, row.Owned, row.Resource, row.Created, row.Tags = ids.New(ids.FlowLog), c.Owner(), id, c.Now(), tags["vpc-flow-log"].Clone()
+		row.ID, row.Owned, row.Resource, row.Created = ids.New(ids.FlowLog), c.Owner(), id, c.Now()
+		row.Tags = resource.NewTags(in.TagSpecifications, "vpc-flow-log")
 		if err := store.FlowLogs.Put(c.Tx, &row); err != nil {
 			return nil, err
 		}
@@ -190,11 +188,11 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 func (a *API) mayLog(c *action.Call, kind, id string, f model.FlowLog) (err error) {
 	switch kind {
 	case "VPC":
-		_, err = getVPC(c, id)
+		_, err = resource.VPCs.Require(c, id)
 	case "Subnet":
-		_, err = GetSubnet(c, id)
+		_, err = resource.Subnets.Require(c, id)
 	default:
-		_, err = GetInterface(c, id)
+		_, err = resource.Interfaces.Require(c, id)
 	}
 	if err != nil {
 		return err
@@ -222,7 +220,7 @@ func (a *API) deleteFlowLogs(c *action.Call, in *gen.DeleteFlowLogsRequest) (*ge
 	}
 	out := &gen.DeleteFlowLogsResult{Unsuccessful: []*gen.UnsuccessfulItem{}}
 	for _, id := range in.FlowLogIds {
-		if _, err := resource.Require(c, resource.FlowLogKind, store.FlowLogs, id); err != nil {
+		if _, err := resource.FlowLogs.Require(c, id); err != nil {
 			out.Unsuccessful = append(out.Unsuccessful, unsuccessful(id, err))
 			continue
 		}
@@ -233,32 +231,18 @@ func (a *API) deleteFlowLogs(c *action.Call, in *gen.DeleteFlowLogsRequest) (*ge
 	return out, nil
 }
 
-var flowLogListing = &resource.Listing[*model.FlowLog]{
-	Action: "DescribeFlowLogs",
-	Kind:   resource.FlowLogKind,
-	Rows:   resource.OwnedRows(store.FlowLogs),
-	Get:    resource.OwnedByID(store.FlowLogs),
-	ID:     func(f *model.FlowLog) string { return f.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 1000},
-	Filters: wire.FilterTable[*model.FlowLog]{
-		Tags: func(f *model.FlowLog) map[string]string { return f.Tags },
-		Fields: map[string]func(*model.FlowLog) []string{
-			"deliver-log-status":   resource.ConstantValue[*model.FlowLog]("SUCCESS"),
-			"flow-log-id":          func(f *model.FlowLog) []string { return resource.StringValue(f.ID) },
-			"log-destination-type": func(f *model.FlowLog) []string { return resource.StringValue(f.DestinationType) },
-			"log-group-name":       func(f *model.FlowLog) []string { return resource.StringValue(f.LogGroup) },
-			"resource-id":          func(f *model.FlowLog) []string { return resource.StringValue(f.Resource) },
-			"traffic-type":         func(f *model.FlowLog) []string { return resource.StringValue(f.Traffic) },
-		},
-	},
-}
+var flowLogListing = resource.FlowLogs.Listing("DescribeFlowLogs", wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.FlowLog]{
+	"deliver-log-status":   resource.ConstantValue[*model.FlowLog]("SUCCESS"),
+	"flow-log-id":          func(f *model.FlowLog) []string { return resource.StringValue(f.ID) },
+	"log-destination-type": func(f *model.FlowLog) []string { return resource.StringValue(f.DestinationType) },
+	"log-group-name":       func(f *model.FlowLog) []string { return resource.StringValue(f.LogGroup) },
+	"resource-id":          func(f *model.FlowLog) []string { return resource.StringValue(f.Resource) },
+	"traffic-type":         func(f *model.FlowLog) []string { return resource.StringValue(f.Traffic) },
+})
 
 func (a *API) describeFlowLogs(c *action.Call, in *gen.DescribeFlowLogsRequest) (*gen.DescribeFlowLogsResult, error) {
-	rows, next, err := flowLogListing.Page(c, resource.Selection{IDs: in.FlowLogIds, Filters: in.Filter, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeFlowLogsResult{FlowLogs: resource.Convert(rows, toFlowLog), NextToken: next}, nil
+	rows, next, err := flowLogListing.Page(c, in.FlowLogIds, in.Filter, in.MaxResults, in.NextToken)
+	return &gen.DescribeFlowLogsResult{FlowLogs: kit.Map(rows, toFlowLog), NextToken: next}, err
 }
 
 func toFlowLog(f *model.FlowLog) *gen.FlowLog {

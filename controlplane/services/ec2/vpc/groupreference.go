@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -67,7 +68,7 @@ func staleRules(r store.Reader, g *model.SecurityGroup, egress bool) []*gen.Stal
 }
 
 func (a *API) describeStaleSecurityGroups(c *action.Call, in *gen.DescribeStaleSecurityGroupsRequest) (*gen.DescribeStaleSecurityGroupsResult, error) {
-	vpc, err := getVPC(c, ptr.Val(in.VpcId))
+	vpc, err := resource.VPCs.Require(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
@@ -76,12 +77,7 @@ func (a *API) describeStaleSecurityGroups(c *action.Call, in *gen.DescribeStaleS
 		return nil, err
 	}
 	isStale := func(g *model.SecurityGroup) bool {
-		for rule := range store.SecurityRules.By(c, "group", g.ID) {
-			if stale(c, g, rule) {
-				return true
-			}
-		}
-		return false
+		return resource.Count(store.SecurityRules.By(c, "group", g.ID), func(rule *model.SecurityRule) bool { return stale(c, g, rule) }) > 0
 	}
 	rows, next := wire.Take(page, store.SecurityGroups.By(c, "vpc", vpc.ID), func(g *model.SecurityGroup) string { return g.ID }, isStale)
 	to := func(g *model.SecurityGroup) *gen.StaleSecurityGroup {
@@ -90,7 +86,7 @@ func (a *API) describeStaleSecurityGroups(c *action.Call, in *gen.DescribeStaleS
 			StaleIpPermissions: staleRules(c, g, false), StaleIpPermissionsEgress: staleRules(c, g, true),
 		}
 	}
-	return &gen.DescribeStaleSecurityGroupsResult{StaleSecurityGroupSet: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.DescribeStaleSecurityGroupsResult{StaleSecurityGroupSet: kit.Map(rows, to), NextToken: next}, nil
 }
 
 var groupsForVPC = wire.FilterTable[*model.SecurityGroup]{
@@ -110,7 +106,7 @@ func (a *API) getSecurityGroupsForVpc(c *action.Call, in *gen.GetSecurityGroupsF
 	if err != nil {
 		return nil, err
 	}
-	vpc, err := getVPC(c, ptr.Val(in.VpcId))
+	vpc, err := resource.VPCs.Require(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
@@ -124,5 +120,5 @@ func (a *API) getSecurityGroupsForVpc(c *action.Call, in *gen.GetSecurityGroupsF
 			GroupId: &g.ID, GroupName: &g.Name, Description: &g.Description, OwnerId: &g.Account, PrimaryVpcId: &g.VPC, Tags: resource.TagsOrEmpty(g.Tags),
 		}
 	}
-	return &gen.GetSecurityGroupsForVpcResult{SecurityGroupForVpcs: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.GetSecurityGroupsForVpcResult{SecurityGroupForVpcs: kit.Map(rows, to), NextToken: next}, nil
 }

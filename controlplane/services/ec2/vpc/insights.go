@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -30,10 +31,7 @@ func (a *API) registerInsights(r *wire.Registry[*action.Call]) {
 	create.Partial = "between instances, network interfaces and internet gateways"
 	start.Partial = "no intermediate components, no additional accounts"
 	wire.Handle(r, create, a.createNetworkInsightsPath)
-	wire.Check(r, "CreateNetworkInsightsPath", func(in *gen.CreateNetworkInsightsPathRequest) error {
-		_, err := parseInsightsPath(in)
-		return err
-	})
+	wire.Check(r, "CreateNetworkInsightsPath", resource.Parses(parseInsightsPath))
 	wire.Handle(r, path("DeleteNetworkInsightsPath", true), a.deleteNetworkInsightsPath)
 	wire.Handle(r, path("DescribeNetworkInsightsPaths", false), a.describeNetworkInsightsPaths)
 	wire.Handle(r, start, a.startNetworkInsightsAnalysis)
@@ -92,8 +90,7 @@ func parseInsightsPath(in *gen.CreateNetworkInsightsPathRequest) (p model.Insigh
 	if p.Destination == "" && !p.AtSource.Destination.IsValid() {
 		return p, resource.MissingParameter("destination")
 	}
-	_, err = resource.ParseTagSpecs(in.TagSpecifications, "network-insights-path")
-	return p, err
+	return p, resource.CheckTagSpecs(in.TagSpecifications, "network-insights-path")
 }
 
 func insightsFilter(f *gen.PathRequestFilter) (h model.Header, err error) {
@@ -128,11 +125,11 @@ func ownEnd(c *action.Call, id string) (err error) {
 	switch {
 	case id == "":
 	case strings.HasPrefix(id, ids.Interface+"-"):
-		_, err = GetInterface(c, id)
+		_, err = resource.Interfaces.Require(c, id)
 	case strings.HasPrefix(id, ids.InternetGateway+"-"):
-		_, err = resource.Require(c, resource.InternetGatewayKind, store.InternetGateways, id)
+		_, err = resource.InternetGateways.Require(c, id)
 	default:
-		_, err = resource.Require(c, resource.InstanceKind, store.Instances, id)
+		_, err = resource.Instances.Require(c, id)
 	}
 	return err
 }
@@ -147,24 +144,21 @@ func (a *API) createNetworkInsightsPath(c *action.Call, in *gen.CreateNetworkIns
 			return nil, err
 		}
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "network-insights-path")
-	if err != nil {
+	if err := a.cloud.CheckQuota(c, quotaInsightsPaths, resource.InsightsPaths.Count(c), 1); err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaInsightsPaths, resource.Count(resource.OwnedRows(store.InsightsPaths)(c), nil), 1); err != nil {
-		return nil, err
-	}
-	p.ID, p.Owned, p.Created, p.Tags = ids.New(ids.InsightsPath), c.Owner(), c.Now(), tags["network-insights-path"].Clone()
+	tags := resource.NewTags(in.TagSpecifications, "network-insights-path")
+	p.ID, p.Owned, p.Created, p.Tags = ids.New(ids.InsightsPath), c.Owner(), c.Now(), tags
 	c.Made = p.ID
 	return &gen.CreateNetworkInsightsPathResult{NetworkInsightsPath: toInsightsPath(&p)}, store.InsightsPaths.Put(c.Tx, &p)
 }
 
 func (a *API) deleteNetworkInsightsPath(c *action.Call, in *gen.DeleteNetworkInsightsPathRequest) (*gen.DeleteNetworkInsightsPathResult, error) {
-	p, err := resource.Require(c, resource.InsightsPathKind, store.InsightsPaths, ptr.Val(in.NetworkInsightsPathId))
+	p, err := resource.InsightsPaths.Require(c, ptr.Val(in.NetworkInsightsPathId))
 	if err != nil {
 		return nil, err
 	}
-	for range store.InsightsAnalyses.By(c, "path", p.ID) {
+	if store.InsightsAnalyses.Has(c, "path", p.ID) {
 		return nil, apierr.New("AnalysisExistsForNetworkInsightsPath", "The network insights path '%s' has analyses: delete them first.", p.ID)
 	}
 	return &gen.DeleteNetworkInsightsPathResult{NetworkInsightsPathId: &p.ID}, store.InsightsPaths.Delete(c.Tx, p.ID)
@@ -177,39 +171,26 @@ func ports(n int) []string {
 	return []string{strconv.Itoa(n)}
 }
 
-var insightsPathListing = &resource.Listing[*model.InsightsPath]{
-	Action: "DescribeNetworkInsightsPaths",
-	Kind:   resource.InsightsPathKind,
-	Rows:   resource.OwnedRows(store.InsightsPaths),
-	Get:    resource.OwnedByID(store.InsightsPaths),
-	ID:     func(p *model.InsightsPath) string { return p.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 100},
-	Filters: wire.FilterTable[*model.InsightsPath]{
-		Tags: func(p *model.InsightsPath) map[string]string { return p.Tags },
-		Fields: map[string]func(*model.InsightsPath) []string{
-			"destination":      func(p *model.InsightsPath) []string { return resource.StringValue(p.Destination) },
-			"destination-port": func(p *model.InsightsPath) []string { return ports(p.AtSource.ToPort) },
-			"protocol":         func(p *model.InsightsPath) []string { return resource.StringValue(p.Protocol) },
-			"source":           func(p *model.InsightsPath) []string { return resource.StringValue(p.Source) },
+var insightsPathListing = resource.InsightsPaths.Listing("DescribeNetworkInsightsPaths", wire.PageLimits{Min: 1, Max: 100},
+	resource.Fields[*model.InsightsPath]{
+		"destination":      func(p *model.InsightsPath) []string { return resource.StringValue(p.Destination) },
+		"destination-port": func(p *model.InsightsPath) []string { return ports(p.AtSource.ToPort) },
+		"protocol":         func(p *model.InsightsPath) []string { return resource.StringValue(p.Protocol) },
+		"source":           func(p *model.InsightsPath) []string { return resource.StringValue(p.Source) },
 
-			"filter-at-source.source-address":              func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtSource.Source) },
-			"filter-at-source.source-port-range":           func(p *model.InsightsPath) []string { return ports(p.AtSource.FromPort) },
-			"filter-at-source.destination-address":         func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtSource.Destination) },
-			"filter-at-source.destination-port-range":      func(p *model.InsightsPath) []string { return ports(p.AtSource.ToPort) },
-			"filter-at-destination.source-address":         func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtDestination.Source) },
-			"filter-at-destination.source-port-range":      func(p *model.InsightsPath) []string { return ports(p.AtDestination.FromPort) },
-			"filter-at-destination.destination-address":    func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtDestination.Destination) },
-			"filter-at-destination.destination-port-range": func(p *model.InsightsPath) []string { return ports(p.AtDestination.ToPort) },
-		},
-	},
-}
+		"filter-at-source.source-address":              func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtSource.Source) },
+		"filter-at-source.source-port-range":           func(p *model.InsightsPath) []string { return ports(p.AtSource.FromPort) },
+		"filter-at-source.destination-address":         func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtSource.Destination) },
+		"filter-at-source.destination-port-range":      func(p *model.InsightsPath) []string { return ports(p.AtSource.ToPort) },
+		"filter-at-destination.source-address":         func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtDestination.Source) },
+		"filter-at-destination.source-port-range":      func(p *model.InsightsPath) []string { return ports(p.AtDestination.FromPort) },
+		"filter-at-destination.destination-address":    func(p *model.InsightsPath) []string { return resource.AddrValue(p.AtDestination.Destination) },
+		"filter-at-destination.destination-port-range": func(p *model.InsightsPath) []string { return ports(p.AtDestination.ToPort) },
+	})
 
 func (a *API) describeNetworkInsightsPaths(c *action.Call, in *gen.DescribeNetworkInsightsPathsRequest) (*gen.DescribeNetworkInsightsPathsResult, error) {
-	rows, next, err := insightsPathListing.Page(c, resource.Selection{IDs: in.NetworkInsightsPathIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeNetworkInsightsPathsResult{NetworkInsightsPaths: resource.Convert(rows, toInsightsPath), NextToken: next}, nil
+	rows, next, err := insightsPathListing.Page(c, in.NetworkInsightsPathIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeNetworkInsightsPathsResult{NetworkInsightsPaths: kit.Map(rows, toInsightsPath), NextToken: next}, err
 }
 
 // arnOf names a resource of an account as AWS does.
@@ -243,9 +224,7 @@ func toInsightsPath(p *model.InsightsPath) *gen.NetworkInsightsPath {
 		return out
 	}
 	out.SourceIp, out.DestinationIp = addr(p.AtSource.Source), addr(p.AtSource.Destination)
-	if p.AtSource.ToPort != 0 {
-		out.DestinationPort = new(int64(p.AtSource.ToPort))
-	}
+	out.DestinationPort = ptr.NonZero(int64(p.AtSource.ToPort))
 	return out
 }
 
@@ -269,8 +248,7 @@ func checkStartAnalysis(in *gen.StartNetworkInsightsAnalysisRequest) error {
 	case len(in.AdditionalAccounts) > 0:
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: paths through additional accounts.")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "network-insights-analysis")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "network-insights-analysis")
 }
 
 // startNetworkInsightsAnalysis answers at once: the walk is short.
@@ -278,19 +256,16 @@ func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkI
 	if err := checkStartAnalysis(in); err != nil {
 		return nil, err
 	}
-	p, err := resource.Require(c, resource.InsightsPathKind, store.InsightsPaths, ptr.Val(in.NetworkInsightsPathId))
+	p, err := resource.InsightsPaths.Require(c, ptr.Val(in.NetworkInsightsPathId))
 	if err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "network-insights-analysis")
-	if err != nil {
+	if err := a.cloud.CheckQuota(c, quotaInsightsAnalyses, resource.InsightsAnalyses.Count(c), 1); err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaInsightsAnalyses, resource.Count(resource.OwnedRows(store.InsightsAnalyses)(c), nil), 1); err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "network-insights-analysis")
 	n := &model.InsightsAnalysis{
-		ID: ids.New(ids.InsightsResult), Owned: c.Owner(), Path: p.ID, Started: c.Now(), Tags: tags["network-insights-analysis"].Clone(),
+		ID: ids.New(ids.InsightsResult), Owned: c.Owner(), Path: p.ID, Started: c.Now(), Tags: tags,
 		Result: withFilters(p, reach.Walk(c, reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p)})),
 	}
 	c.Made = n.ID
@@ -329,36 +304,26 @@ func withFilters(p *model.InsightsPath, got model.Reachability) model.Reachabili
 }
 
 func (a *API) deleteNetworkInsightsAnalysis(c *action.Call, in *gen.DeleteNetworkInsightsAnalysisRequest) (*gen.DeleteNetworkInsightsAnalysisResult, error) {
-	n, err := resource.Require(c, resource.InsightsAnalysisKind, store.InsightsAnalyses, ptr.Val(in.NetworkInsightsAnalysisId))
+	n, err := resource.InsightsAnalyses.Require(c, ptr.Val(in.NetworkInsightsAnalysisId))
 	if err != nil {
 		return nil, err
 	}
 	return &gen.DeleteNetworkInsightsAnalysisResult{NetworkInsightsAnalysisId: &n.ID}, store.InsightsAnalyses.Delete(c.Tx, n.ID)
 }
 
-var analysisListing = &resource.Listing[*model.InsightsAnalysis]{
-	Action: "DescribeNetworkInsightsAnalyses",
-	Kind:   resource.InsightsAnalysisKind,
-	Rows:   resource.OwnedRows(store.InsightsAnalyses),
-	Get:    resource.OwnedByID(store.InsightsAnalyses),
-	ID:     func(n *model.InsightsAnalysis) string { return n.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 100},
-	Filters: wire.FilterTable[*model.InsightsAnalysis]{
-		Tags: func(n *model.InsightsAnalysis) map[string]string { return n.Tags },
-		Fields: map[string]func(*model.InsightsAnalysis) []string{
-			"path-found": func(n *model.InsightsAnalysis) []string { return resource.BoolValue(n.Result.Found) },
-			"status":     resource.ConstantValue[*model.InsightsAnalysis]("succeeded"),
-		},
-	},
-}
+var analysisListing = resource.InsightsAnalyses.Listing("DescribeNetworkInsightsAnalyses", wire.PageLimits{Min: 1, Max: 100},
+	resource.Fields[*model.InsightsAnalysis]{
+		"path-found": func(n *model.InsightsAnalysis) []string { return resource.BoolValue(n.Result.Found) },
+		"status":     resource.ConstantValue[*model.InsightsAnalysis]("succeeded"),
+	})
 
 func (a *API) describeNetworkInsightsAnalyses(c *action.Call, in *gen.DescribeNetworkInsightsAnalysesRequest) (*gen.DescribeNetworkInsightsAnalysesResult, error) {
-	rows, next, err := analysisListing.Page(c, resource.Selection{IDs: in.NetworkInsightsAnalysisIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
+	rows, next, err := analysisListing.Page(c, in.NetworkInsightsAnalysisIds, in.Filters, in.MaxResults, in.NextToken)
 	if err != nil {
 		return nil, err
 	}
 	if in.NetworkInsightsPathId != nil {
-		if _, err := resource.Require(c, resource.InsightsPathKind, store.InsightsPaths, *in.NetworkInsightsPathId); err != nil {
+		if _, err := resource.InsightsPaths.Require(c, *in.NetworkInsightsPathId); err != nil {
 			return nil, err
 		}
 	}

@@ -5,41 +5,24 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-var gatewayListing = &resource.Listing[*model.InternetGateway]{
-	Action: "DescribeInternetGateways",
-	Kind:   resource.InternetGatewayKind,
-	Rows:   resource.OwnedRows(store.InternetGateways),
-	Get:    resource.OwnedByID(store.InternetGateways),
-	ID:     func(g *model.InternetGateway) string { return g.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[*model.InternetGateway]{
-		Tags: func(g *model.InternetGateway) map[string]string { return g.Tags },
-		Fields: map[string]func(*model.InternetGateway) []string{
-			"attachment.state":    gatewayAttached,
-			"attachment.vpc-id":   func(g *model.InternetGateway) []string { return resource.StringValue(g.VPC) },
-			"internet-gateway-id": func(g *model.InternetGateway) []string { return resource.StringValue(g.ID) },
-			"owner-id":            func(g *model.InternetGateway) []string { return resource.StringValue(g.Account) },
-		},
-	},
-}
+var gatewayListing = resource.InternetGateways.Listing("DescribeInternetGateways", wire.PageLimits{Min: 5, Max: 1000},
+	resource.Fields[*model.InternetGateway]{
+		"attachment.state":    gatewayAttached,
+		"attachment.vpc-id":   func(g *model.InternetGateway) []string { return resource.StringValue(g.VPC) },
+		"internet-gateway-id": func(g *model.InternetGateway) []string { return resource.StringValue(g.ID) },
+		"owner-id":            func(g *model.InternetGateway) []string { return resource.StringValue(g.Account) },
+	})
 
-func gatewayAttached(g *model.InternetGateway) []string {
-	if g.VPC == "" {
-		return nil
-	}
-	return []string{"available"}
-}
+var gatewayAttached = resource.When(func(g *model.InternetGateway) bool { return g.VPC != "" },
+	resource.ConstantValue[*model.InternetGateway]("available"))
 
 func (a *API) describeInternetGateways(c *action.Call, in *gen.DescribeInternetGatewaysRequest) (*gen.DescribeInternetGatewaysResult, error) {
-	rows, next, err := gatewayListing.Page(c, resource.Selection{IDs: in.InternetGatewayIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeInternetGatewaysResult{InternetGateways: resource.Convert(rows, toGateway), NextToken: next}, nil
+	rows, next, err := gatewayListing.Page(c, in.InternetGatewayIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeInternetGatewaysResult{InternetGateways: kit.Map(rows, toGateway), NextToken: next}, err
 }
 
 func toGateway(g *model.InternetGateway) *gen.InternetGateway {

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -15,8 +16,7 @@ func (a *API) registerGateways(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeInternetGateways", Resource: "internet-gateway"}, a.describeInternetGateways)
 	wire.Handle(r, wire.Spec{Name: "CreateInternetGateway", Resource: "internet-gateway", Mutates: true}, a.createInternetGateway)
 	wire.Check(r, "CreateInternetGateway", func(in *gen.CreateInternetGatewayRequest) error {
-		_, err := resource.ParseTagSpecs(in.TagSpecifications, "internet-gateway")
-		return err
+		return resource.CheckTagSpecs(in.TagSpecifications, "internet-gateway")
 	})
 	wire.Handle(r, wire.Spec{Name: "AttachInternetGateway", Resource: "internet-gateway", Mutates: true}, a.attachInternetGateway)
 	wire.Handle(r, wire.Spec{Name: "DetachInternetGateway", Resource: "internet-gateway", Mutates: true}, a.detachInternetGateway)
@@ -24,15 +24,10 @@ func (a *API) registerGateways(r *wire.Registry[*action.Call]) {
 
 	wire.Handle(r, wire.Spec{Name: "CreateEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true, Partial: "no route can use it, as there is no IPv6"}, a.createEgressOnlyGateway)
 	wire.Check(r, "CreateEgressOnlyInternetGateway", func(in *gen.CreateEgressOnlyInternetGatewayRequest) error {
-		_, err := resource.ParseTagSpecs(in.TagSpecifications, "egress-only-internet-gateway")
-		return err
+		return resource.CheckTagSpecs(in.TagSpecifications, "egress-only-internet-gateway")
 	})
 	wire.Handle(r, wire.Spec{Name: "DescribeEgressOnlyInternetGateways", Resource: "egress-only-internet-gateway"}, a.describeEgressOnlyGateways)
 	wire.Handle(r, wire.Spec{Name: "DeleteEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true}, a.deleteEgressOnlyGateway)
-}
-
-func getGateway(c *action.Call, id string) (*model.InternetGateway, error) {
-	return resource.Require(c, resource.InternetGatewayKind, store.InternetGateways, id)
 }
 
 func (a *API) createInternetGateway(c *action.Call, in *gen.CreateInternetGatewayRequest) (*gen.CreateInternetGatewayResult, error) {
@@ -40,7 +35,7 @@ func (a *API) createInternetGateway(c *action.Call, in *gen.CreateInternetGatewa
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaGateways, resource.Count(resource.OwnedRows(store.InternetGateways)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaGateways, resource.InternetGateways.Count(c), 1); err != nil {
 		return nil, err
 	}
 	g := &model.InternetGateway{ID: ids.New(ids.InternetGateway), Owned: c.Owner(), Tags: tags["internet-gateway"].Clone()}
@@ -69,11 +64,11 @@ func gatewayOf(r store.Reader, vpc string) *model.InternetGateway {
 }
 
 func gatewayAndVPC(c *action.Call, gateway, vpc string) (*model.InternetGateway, *model.VPC, error) {
-	g, err := getGateway(c, gateway)
+	g, err := resource.InternetGateways.Require(c, gateway)
 	if err != nil {
 		return nil, nil, err
 	}
-	v, err := getVPC(c, vpc)
+	v, err := resource.VPCs.Require(c, vpc)
 	return g, v, err
 }
 
@@ -96,7 +91,7 @@ func (a *API) detachInternetGateway(c *action.Call, in *gen.DetachInternetGatewa
 }
 
 func (a *API) deleteInternetGateway(c *action.Call, in *gen.DeleteInternetGatewayRequest) (*gen.DeleteInternetGatewayResult, error) {
-	g, err := getGateway(c, *in.InternetGatewayId)
+	g, err := resource.InternetGateways.Require(c, *in.InternetGatewayId)
 	if err != nil {
 		return nil, err
 	}
@@ -106,16 +101,8 @@ func (a *API) deleteInternetGateway(c *action.Call, in *gen.DeleteInternetGatewa
 	return &gen.DeleteInternetGatewayResult{}, store.InternetGateways.Delete(c.Tx, g.ID)
 }
 
-var egressOnlyListing = &resource.Listing[*model.EgressOnlyGateway]{
-	Action:        "DescribeEgressOnlyInternetGateways",
-	Kind:          resource.EgressOnlyKind,
-	Rows:          resource.OwnedRows(store.EgressOnlyGateways),
-	Get:           resource.OwnedByID(store.EgressOnlyGateways),
-	ID:            func(g *model.EgressOnlyGateway) string { return g.ID },
-	Limits:        wire.PageLimits{Min: 5, Max: 255},
-	IgnoreMissing: true,
-	Filters:       wire.FilterTable[*model.EgressOnlyGateway]{Tags: func(g *model.EgressOnlyGateway) map[string]string { return g.Tags }},
-}
+var egressOnlyListing = resource.EgressOnlyGateways.Listing("DescribeEgressOnlyInternetGateways", wire.PageLimits{Min: 5, Max: 255}, nil).
+	IgnoringMissing()
 
 func (a *API) createEgressOnlyGateway(c *action.Call, in *gen.CreateEgressOnlyInternetGatewayRequest) (*gen.CreateEgressOnlyInternetGatewayResult, error) {
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "egress-only-internet-gateway")
@@ -125,11 +112,11 @@ func (a *API) createEgressOnlyGateway(c *action.Call, in *gen.CreateEgressOnlyIn
 	if err := resource.EgressOnlyVPCKind.Check(*in.VpcId); err != nil {
 		return nil, err
 	}
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaEgressGateways, resource.Count(resource.OwnedRows(store.EgressOnlyGateways)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaEgressGateways, resource.EgressOnlyGateways.Count(c), 1); err != nil {
 		return nil, err
 	}
 	g := &model.EgressOnlyGateway{ID: ids.New(ids.EgressOnly), Owned: c.Owner(), VPC: v.ID, Tags: tags["egress-only-internet-gateway"].Clone()}
@@ -138,11 +125,8 @@ func (a *API) createEgressOnlyGateway(c *action.Call, in *gen.CreateEgressOnlyIn
 }
 
 func (a *API) describeEgressOnlyGateways(c *action.Call, in *gen.DescribeEgressOnlyInternetGatewaysRequest) (*gen.DescribeEgressOnlyInternetGatewaysResult, error) {
-	rows, next, err := egressOnlyListing.Page(c, resource.Selection{IDs: in.EgressOnlyInternetGatewayIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeEgressOnlyInternetGatewaysResult{EgressOnlyInternetGateways: resource.Convert(rows, toEgressOnlyGateway), NextToken: next}, nil
+	rows, next, err := egressOnlyListing.Page(c, in.EgressOnlyInternetGatewayIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeEgressOnlyInternetGatewaysResult{EgressOnlyInternetGateways: kit.Map(rows, toEgressOnlyGateway), NextToken: next}, err
 }
 
 func toEgressOnlyGateway(g *model.EgressOnlyGateway) *gen.EgressOnlyInternetGateway {
@@ -154,7 +138,7 @@ func toEgressOnlyGateway(g *model.EgressOnlyGateway) *gen.EgressOnlyInternetGate
 }
 
 func (a *API) deleteEgressOnlyGateway(c *action.Call, in *gen.DeleteEgressOnlyInternetGatewayRequest) (*gen.DeleteEgressOnlyInternetGatewayResult, error) {
-	g, err := resource.Require(c, resource.EgressOnlyKind, store.EgressOnlyGateways, *in.EgressOnlyInternetGatewayId)
+	g, err := resource.EgressOnlyGateways.Require(c, *in.EgressOnlyInternetGatewayId)
 	if err != nil {
 		return nil, err
 	}

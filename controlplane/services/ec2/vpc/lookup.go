@@ -13,24 +13,6 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-func getVPC(c *action.Call, id string) (*model.VPC, error) {
-	return resource.Require(c, resource.VPCKind, store.VPCs, id)
-}
-
-// GetSubnet returns the caller's subnet, or EC2's error.
-func GetSubnet(c *action.Call, id string) (*model.Subnet, error) {
-	return resource.Require(c, resource.SubnetKind, store.Subnets, id)
-}
-
-func getGroup(c *action.Call, id string) (*model.SecurityGroup, error) {
-	return resource.Require(c, resource.SecurityGroupKind, store.SecurityGroups, id)
-}
-
-// GetInterface returns the caller's network interface, or EC2's error.
-func GetInterface(c *action.Call, id string) (*model.Interface, error) {
-	return resource.Require(c, resource.InterfaceKind, store.Interfaces, id)
-}
-
 // noDefaultVPC is what requests get that name no network where there is no default one.
 func noDefaultVPC() error {
 	return apierr.New("VPCIdNotSpecified", "No default VPC for this user. Name a VPC or a subnet.")
@@ -87,9 +69,14 @@ func newInstanceRow(r store.Reader, i *model.Instance) *instanceRow {
 }
 
 func getInstance(c *action.Call, id *string) (*instanceRow, error) {
-	i, err := resource.Require(c, resource.InstanceKind, store.Instances, ptr.Val(id))
+	i, err := resource.Instances.Require(c, ptr.Val(id))
 	if err != nil {
 		return nil, err
 	}
 	return newInstanceRow(c, i), nil
+}
+
+// countTrue returns how many of the conditions hold.
+func countTrue(conditions ...bool) int {
+	return resource.Count(slices.Values(conditions), func(holds bool) bool { return holds })
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -43,29 +44,25 @@ func checkCreateNatGateway(in *gen.CreateNatGatewayRequest) error {
 	if err := CheckPrivateAddress(in.PrivateIpAddress); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "natgateway")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "natgateway")
 }
 
 func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) (*gen.CreateNatGatewayResult, error) {
 	if err := checkCreateNatGateway(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "natgateway")
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
-	s, err := GetSubnet(c, *in.SubnetId)
-	if err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "natgateway")
 	n := &model.NATGateway{
 		ID: ids.New(ids.NATGateway), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, Private: in.AllocationId == nil,
-		State: model.NATPending, Created: c.Now(), Tags: tags["natgateway"].Clone(),
+		State: model.NATPending, Created: c.Now(), Tags: tags,
 	}
 	var e *model.ElasticIP
 	if in.AllocationId != nil {
-		if e, err = getAddress(c, *in.AllocationId); err != nil {
+		if e, err = resource.ElasticIPs.Require(c, *in.AllocationId); err != nil {
 			return nil, err
 		}
 		n.Allocation = e.ID
@@ -137,7 +134,7 @@ func putFailed(c *action.Call, n *model.NATGateway, why model.Reason) error {
 }
 
 func (a *API) deleteNatGateway(c *action.Call, in *gen.DeleteNatGatewayRequest) (*gen.DeleteNatGatewayResult, error) {
-	n, err := resource.Require(c, resource.NATGatewayKind, store.NATGateways, *in.NatGatewayId)
+	n, err := resource.NATGateways.Require(c, *in.NatGatewayId)
 	if err != nil {
 		return nil, err
 	}
@@ -146,30 +143,16 @@ func (a *API) deleteNatGateway(c *action.Call, in *gen.DeleteNatGatewayRequest) 
 
 type natRow = resource.RowWithReader[*model.NATGateway]
 
-var natListing = &resource.Listing[natRow]{
-	Action: "DescribeNatGateways",
-	Kind:   resource.NATGatewayKind,
-	Rows:   resource.RowsWithReader(store.NATGateways),
-	Get:    resource.RowWithReaderByID(store.NATGateways),
-	ID:     func(n natRow) string { return n.Row.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[natRow]{
-		Tags: func(n natRow) map[string]string { return n.Row.Tags },
-		Fields: map[string]func(natRow) []string{
-			"nat-gateway-id": func(n natRow) []string { return resource.StringValue(n.Row.ID) },
-			"state":          func(n natRow) []string { return resource.StringValue(n.Row.State) },
-			"subnet-id":      func(n natRow) []string { return resource.StringValue(n.Row.Subnet) },
-			"vpc-id":         func(n natRow) []string { return resource.StringValue(n.Row.VPC) },
-		},
-	},
-}
+var natListing = resource.NATGateways.ListingWithReader("DescribeNatGateways", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[natRow]{
+	"nat-gateway-id": func(n natRow) []string { return resource.StringValue(n.Row.ID) },
+	"state":          func(n natRow) []string { return resource.StringValue(n.Row.State) },
+	"subnet-id":      func(n natRow) []string { return resource.StringValue(n.Row.Subnet) },
+	"vpc-id":         func(n natRow) []string { return resource.StringValue(n.Row.VPC) },
+})
 
 func (a *API) describeNatGateways(c *action.Call, in *gen.DescribeNatGatewaysRequest) (*gen.DescribeNatGatewaysResult, error) {
-	rows, next, err := natListing.Page(c, resource.Selection{IDs: in.NatGatewayIds, Filters: in.Filter, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeNatGatewaysResult{NatGateways: resource.Convert(rows, toNatGateway), NextToken: next}, nil
+	rows, next, err := natListing.Page(c, in.NatGatewayIds, in.Filter, in.MaxResults, in.NextToken)
+	return &gen.DescribeNatGatewaysResult{NatGateways: kit.Map(rows, toNatGateway), NextToken: next}, err
 }
 
 func toNatGateway(row natRow) *gen.NatGateway {
@@ -182,18 +165,9 @@ func toNatGateway(row natRow) *gen.NatGateway {
 	if n.Private {
 		*out.ConnectivityType = "private"
 	}
-	if !n.Deleted.IsZero() {
-		out.DeleteTime = &n.Deleted
-	}
+	out.DeleteTime = resource.NonZeroTime(n.Deleted)
 	x := &gen.NatGatewayAddress{AllocationId: ptr.NonZero(n.Allocation), NetworkInterfaceId: ptr.NonZero(n.Interface), IsPrimary: new(true), Status: new("succeeded")}
-	for _, f := range []struct {
-		ip netip.Addr
-		at **string
-	}{{n.PrivateIP, &x.PrivateIp}, {n.PublicIP, &x.PublicIp}} {
-		if f.ip.IsValid() {
-			*f.at = new(f.ip.String())
-		}
-	}
+	x.PrivateIp, x.PublicIp = addr(n.PrivateIP), addr(n.PublicIP)
 	if e := store.ElasticIPs.Get(row.Reader, n.Allocation); natLives(n) && e != nil {
 		x.AssociationId = ptr.NonZero(e.Association)
 	}

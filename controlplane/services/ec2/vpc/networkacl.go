@@ -9,46 +9,35 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-var networkACLListing = &resource.Listing[*model.NetworkACL]{
-	Action: "DescribeNetworkAcls",
-	Kind:   resource.NetworkACLKind,
-	Rows:   resource.OwnedRows(store.NetworkACLs),
-	Get:    resource.OwnedByID(store.NetworkACLs),
-	ID:     func(n *model.NetworkACL) string { return n.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[*model.NetworkACL]{
-		Tags: func(n *model.NetworkACL) map[string]string { return n.Tags },
-		Fields: map[string]func(*model.NetworkACL) []string{
-			"association.association-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Values(n.Subnets)) },
-			"association.network-acl-id": func(n *model.NetworkACL) []string {
-				if len(n.Subnets) == 0 {
-					return nil
-				}
-				return []string{n.ID}
-			},
-			"association.subnet-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Keys(n.Subnets)) },
-			"default":               func(n *model.NetworkACL) []string { return resource.BoolValue(n.Default) },
-			"entry.cidr":            eachEntry(func(e model.ACLEntry) []string { return resource.PrefixValue(e.CIDR) }),
-			"entry.egress":          eachEntry(func(e model.ACLEntry) []string { return resource.BoolValue(e.Egress) }),
-			"entry.icmp.code":       eachEntry(ofICMP(func(e model.ACLEntry) int { return e.ICMPCode })),
-			"entry.icmp.type":       eachEntry(ofICMP(func(e model.ACLEntry) int { return e.ICMPType })),
-			"entry.port-range.from": eachEntry(ofPorts(func(e model.ACLEntry) int { return e.FromPort })),
-			"entry.port-range.to":   eachEntry(ofPorts(func(e model.ACLEntry) int { return e.ToPort })),
-			"entry.protocol":        eachEntry(func(e model.ACLEntry) []string { return resource.StringValue(e.Protocol) }),
-			"entry.rule-action":     eachEntry(func(e model.ACLEntry) []string { return resource.StringValue(ruleAction(e)) }),
-			"entry.rule-number":     eachEntry(func(e model.ACLEntry) []string { return resource.IntValue(e.Number) }),
-			"network-acl-id":        func(n *model.NetworkACL) []string { return resource.StringValue(n.ID) },
-			"owner-id":              func(n *model.NetworkACL) []string { return resource.StringValue(n.Account) },
-			"vpc-id":                func(n *model.NetworkACL) []string { return resource.StringValue(n.VPC) },
-
-			"entry.ipv6-cidr": resource.NoValue[*model.NetworkACL],
-		},
+var networkACLListing = resource.NetworkACLs.Listing("DescribeNetworkAcls", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[*model.NetworkACL]{
+	"association.association-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Values(n.Subnets)) },
+	"association.network-acl-id": func(n *model.NetworkACL) []string {
+		if len(n.Subnets) == 0 {
+			return nil
+		}
+		return []string{n.ID}
 	},
-}
+	"association.subnet-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Keys(n.Subnets)) },
+	"default":               func(n *model.NetworkACL) []string { return resource.BoolValue(n.Default) },
+	"entry.cidr":            resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.PrefixValue(e.CIDR) }),
+	"entry.egress":          resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.BoolValue(e.Egress) }),
+	"entry.icmp.code":       resource.Each(shownEntries, ofICMP(func(e model.ACLEntry) int { return e.ICMPCode })),
+	"entry.icmp.type":       resource.Each(shownEntries, ofICMP(func(e model.ACLEntry) int { return e.ICMPType })),
+	"entry.port-range.from": resource.Each(shownEntries, ofPorts(func(e model.ACLEntry) int { return e.FromPort })),
+	"entry.port-range.to":   resource.Each(shownEntries, ofPorts(func(e model.ACLEntry) int { return e.ToPort })),
+	"entry.protocol":        resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.StringValue(e.Protocol) }),
+	"entry.rule-action":     resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.StringValue(ruleAction(e)) }),
+	"entry.rule-number":     resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.IntValue(e.Number) }),
+	"network-acl-id":        func(n *model.NetworkACL) []string { return resource.StringValue(n.ID) },
+	"owner-id":              func(n *model.NetworkACL) []string { return resource.StringValue(n.Account) },
+	"vpc-id":                func(n *model.NetworkACL) []string { return resource.StringValue(n.VPC) },
+
+	"entry.ipv6-cidr": resource.NoValue[*model.NetworkACL],
+})
 
 // lastACLEntry is the number of the entries that nobody can remove; EC2 shows them as *.
 const lastACLEntry = 32767
@@ -72,15 +61,6 @@ func shownEntries(n *model.NetworkACL) []model.ACLEntry {
 // ownEntries are a copy of an ACL's entries, without the last ones that rows had at first.
 func ownEntries(n *model.NetworkACL) []model.ACLEntry {
 	return slices.DeleteFunc(slices.Clone(n.Entries), func(e model.ACLEntry) bool { return e.Number >= lastACLEntry })
-}
-
-func eachEntry(of func(model.ACLEntry) []string) func(*model.NetworkACL) []string {
-	return func(n *model.NetworkACL) (out []string) {
-		for _, e := range shownEntries(n) {
-			out = append(out, of(e)...)
-		}
-		return out
-	}
 }
 
 // The protocols that ACL entries have ports or types of, by number.
@@ -116,11 +96,8 @@ func ruleAction(e model.ACLEntry) string {
 }
 
 func (a *API) describeNetworkAcls(c *action.Call, in *gen.DescribeNetworkAclsRequest) (*gen.DescribeNetworkAclsResult, error) {
-	rows, next, err := networkACLListing.Page(c, resource.Selection{IDs: in.NetworkAclIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeNetworkAclsResult{NetworkAcls: resource.Convert(rows, toNetworkACL), NextToken: next}, nil
+	rows, next, err := networkACLListing.Page(c, in.NetworkAclIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeNetworkAclsResult{NetworkAcls: kit.Map(rows, toNetworkACL), NextToken: next}, err
 }
 
 func toNetworkACL(n *model.NetworkACL) *gen.NetworkAcl {
@@ -129,18 +106,12 @@ func toNetworkACL(n *model.NetworkACL) *gen.NetworkAcl {
 		OwnerId:      &n.Account,
 		VpcId:        &n.VPC,
 		IsDefault:    &n.Default,
-		Associations: []*gen.NetworkAclAssociation{},
-		Entries:      make([]*gen.NetworkAclEntry, 0, len(n.Entries)),
+		Entries:      kit.Map(shownEntries(n), toACLEntry),
 		Tags:         resource.TagsOrEmpty(n.Tags),
 	}
-	for _, subnet := range slices.Sorted(maps.Keys(n.Subnets)) {
-		out.Associations = append(out.Associations, &gen.NetworkAclAssociation{
-			NetworkAclAssociationId: new(n.Subnets[subnet]), NetworkAclId: &n.ID, SubnetId: &subnet,
-		})
-	}
-	for _, e := range shownEntries(n) {
-		out.Entries = append(out.Entries, toACLEntry(e))
-	}
+	out.Associations = kit.Map(slices.Sorted(maps.Keys(n.Subnets)), func(subnet string) *gen.NetworkAclAssociation {
+		return &gen.NetworkAclAssociation{NetworkAclAssociationId: new(n.Subnets[subnet]), NetworkAclId: &n.ID, SubnetId: &subnet}
+	})
 	return out
 }
 

@@ -21,8 +21,7 @@ func (a *API) registerACLChanges(r *wire.Registry[*action.Call]) {
 	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "network-acl", Mutates: true} }
 	wire.Handle(r, spec("CreateNetworkAcl"), a.createNetworkACL)
 	wire.Check(r, "CreateNetworkAcl", func(in *gen.CreateNetworkAclRequest) error {
-		_, err := resource.ParseTagSpecs(in.TagSpecifications, "network-acl")
-		return err
+		return resource.CheckTagSpecs(in.TagSpecifications, "network-acl")
 	})
 	wire.Handle(r, spec("DeleteNetworkAcl"), a.deleteNetworkACL)
 	wire.Handle(r, spec("CreateNetworkAclEntry"), a.createNetworkACLEntry)
@@ -31,17 +30,10 @@ func (a *API) registerACLChanges(r *wire.Registry[*action.Call]) {
 		return err
 	})
 	wire.Handle(r, spec("ReplaceNetworkAclEntry"), a.replaceNetworkACLEntry)
-	wire.Check(r, "ReplaceNetworkAclEntry", func(in *gen.ReplaceNetworkAclEntryRequest) error {
-		_, err := parseACLEntry(in)
-		return err
-	})
+	wire.Check(r, "ReplaceNetworkAclEntry", resource.Parses(parseACLEntry))
 	wire.Handle(r, spec("DeleteNetworkAclEntry"), a.deleteNetworkACLEntry)
 	wire.Check(r, "DeleteNetworkAclEntry", func(in *gen.DeleteNetworkAclEntryRequest) error { return checkRuleNumber(ptr.Val(in.RuleNumber)) })
 	wire.Handle(r, spec("ReplaceNetworkAclAssociation"), a.replaceNetworkACLAssociation)
-}
-
-func getACL(c *action.Call, id *string) (*model.NetworkACL, error) {
-	return resource.Require(c, resource.NetworkACLKind, store.NetworkACLs, ptr.Val(id))
 }
 
 // createNetworkACL makes an ACL that denies all.
@@ -50,7 +42,7 @@ func (a *API) createNetworkACL(c *action.Call, in *gen.CreateNetworkAclRequest) 
 	if err != nil {
 		return nil, err
 	}
-	vpc, err := getVPC(c, ptr.Val(in.VpcId))
+	vpc, err := resource.VPCs.Require(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +55,7 @@ func (a *API) createNetworkACL(c *action.Call, in *gen.CreateNetworkAclRequest) 
 }
 
 func (a *API) deleteNetworkACL(c *action.Call, in *gen.DeleteNetworkAclRequest) (*gen.DeleteNetworkAclResult, error) {
-	n, err := getACL(c, in.NetworkAclId)
+	n, err := resource.NetworkACLs.Require(c, ptr.Val(in.NetworkAclId))
 	switch {
 	case err != nil:
 		return nil, err
@@ -170,7 +162,7 @@ func (a *API) createNetworkACLEntry(c *action.Call, in *gen.CreateNetworkAclEntr
 	if err != nil {
 		return nil, err
 	}
-	n, err := getACL(c, in.NetworkAclId)
+	n, err := resource.NetworkACLs.Require(c, ptr.Val(in.NetworkAclId))
 	if err != nil {
 		return nil, err
 	}
@@ -192,11 +184,7 @@ func entryAt(entries []model.ACLEntry, number int, egress bool) int {
 }
 
 func noACLEntry(n *model.NetworkACL, number int, egress bool) error {
-	direction := "ingress"
-	if egress {
-		direction = "egress"
-	}
-	return apierr.New("InvalidNetworkAclEntry.NotFound", "no %s entry with number %d in network acl %s", direction, number, n.ID)
+	return apierr.New("InvalidNetworkAclEntry.NotFound", "no %s entry with number %d in network acl %s", *direction(egress), number, n.ID)
 }
 
 func (a *API) replaceNetworkACLEntry(c *action.Call, in *gen.ReplaceNetworkAclEntryRequest) (*gen.ReplaceNetworkAclEntryResult, error) {
@@ -204,7 +192,7 @@ func (a *API) replaceNetworkACLEntry(c *action.Call, in *gen.ReplaceNetworkAclEn
 	if err != nil {
 		return nil, err
 	}
-	n, err := getACL(c, in.NetworkAclId)
+	n, err := resource.NetworkACLs.Require(c, ptr.Val(in.NetworkAclId))
 	if err != nil {
 		return nil, err
 	}
@@ -222,7 +210,7 @@ func (a *API) deleteNetworkACLEntry(c *action.Call, in *gen.DeleteNetworkAclEntr
 	if err := checkRuleNumber(ptr.Val(in.RuleNumber)); err != nil {
 		return nil, err
 	}
-	n, err := getACL(c, in.NetworkAclId)
+	n, err := resource.NetworkACLs.Require(c, ptr.Val(in.NetworkAclId))
 	if err != nil {
 		return nil, err
 	}
@@ -242,7 +230,7 @@ func (a *API) replaceNetworkACLAssociation(c *action.Call, in *gen.ReplaceNetwor
 	if err != nil {
 		return nil, err
 	}
-	to, err := getACL(c, in.NetworkAclId)
+	to, err := resource.NetworkACLs.Require(c, ptr.Val(in.NetworkAclId))
 	if err != nil {
 		return nil, err
 	}

@@ -2,12 +2,15 @@ package vpc
 
 import (
 	"iter"
+	"net/netip"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -37,14 +40,8 @@ func seesPeering(c *action.Call, p *model.Peering) bool {
 
 // getPeering returns a peering of which one side is the caller's.
 func getPeering(c *action.Call, id string) (*model.Peering, error) {
-	if err := resource.PeeringKind.Check(id); err != nil {
-		return nil, err
-	}
-	p := store.Peerings.Get(c, id)
-	if p == nil || !seesPeering(c, p) {
-		return nil, resource.PeeringKind.NotFound(id)
-	}
-	return p, nil
+	p, err := peeringListing.One(c, id)
+	return p.Row, err
 }
 
 // endPeering puts a peering into a state from which it does not come back.
@@ -58,8 +55,7 @@ func checkCreatePeering(in *gen.CreateVpcPeeringConnectionRequest) error {
 	if in.PeerVpcId == nil {
 		return resource.MissingParameter("peerVpcId")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc-peering-connection")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "vpc-peering-connection")
 }
 
 // peeringFailed is EC2's message of a request that cannot come to anything.
@@ -69,14 +65,10 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	if err := checkCreatePeering(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc-peering-connection")
-	if err != nil {
-		return nil, err
-	}
 	if in.PeerRegion != nil && *in.PeerRegion != c.Region {
 		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: VPC peering connections to another region (%s).", apierr.Clip(*in.PeerRegion))
 	}
-	from, err := getVPC(c, *in.VpcId)
+	from, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -102,10 +94,11 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	if err := a.cloud.CheckQuota(c, quotaPendingPeerings, resource.Count(store.Peerings.By(c, "account", c.Account), isPending), 1); err != nil {
 		return nil, err
 	}
+	tags := resource.NewTags(in.TagSpecifications, "vpc-peering-connection")
 	p := &model.Peering{
 		ID: ids.New(ids.Peering), Owned: c.Owner(), Requester: model.PeeringSide{Owned: c.Owner(), VPC: from.ID}, Accepter: to,
 		State: model.PeeringPending, Message: "Pending Acceptance by " + to.Account,
-		Created: c.Now(), Changed: c.Now(), Expires: c.Now().Add(lifecycle.PeeringWaits), Tags: tags["vpc-peering-connection"].Clone(),
+		Created: c.Now(), Changed: c.Now(), Expires: c.Now().Add(lifecycle.PeeringWaits), Tags: tags,
 	}
 	if peer == nil || vpcsOverlap(from, peer) {
 		p.State, p.Message = model.PeeringFailed, peeringFailed
@@ -121,12 +114,7 @@ func isPending(p *model.Peering) bool { return p.State == model.PeeringPending }
 func isActive(p *model.Peering) bool  { return p.State == model.PeeringActive }
 
 func vpcsOverlap(x, y *model.VPC) bool {
-	for _, block := range x.CIDRs() {
-		if overlapsAny(y.CIDRs(), block) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(x.CIDRs(), func(block netip.Prefix) bool { return overlapsAny(y.CIDRs(), block) })
 }
 
 // notIn is the answer to an operation on a peering in a state that it is not for.
@@ -230,13 +218,8 @@ var peeringListing = &resource.Listing[peeringRow]{
 	Action: "DescribeVpcPeeringConnections",
 	Kind:   resource.PeeringKind,
 	Rows: func(c *action.Call) iter.Seq[peeringRow] {
-		return func(yield func(peeringRow) bool) {
-			for p := range store.Peerings.By(c, "account", c.Account) {
-				if seesPeering(c, p) && !yield(peeringRow{Row: p, Reader: c}) {
-					return
-				}
-			}
-		}
+		seen := resource.Where(store.Peerings.By(c, "account", c.Account), func(p *model.Peering) bool { return seesPeering(c, p) })
+		return resource.MapSeq(seen, func(p *model.Peering) peeringRow { return peeringRow{Row: p, Reader: c} })
 	},
 	Get: func(c *action.Call, id string) (peeringRow, bool) {
 		p := store.Peerings.Get(c, id)
@@ -266,11 +249,8 @@ var peeringListing = &resource.Listing[peeringRow]{
 }
 
 func (a *API) describePeerings(c *action.Call, in *gen.DescribeVpcPeeringConnectionsRequest) (*gen.DescribeVpcPeeringConnectionsResult, error) {
-	rows, next, err := peeringListing.Page(c, resource.Selection{IDs: in.VpcPeeringConnectionIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeVpcPeeringConnectionsResult{VpcPeeringConnections: resource.Convert(rows, toPeering), NextToken: next}, nil
+	rows, next, err := peeringListing.Page(c, in.VpcPeeringConnectionIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVpcPeeringConnectionsResult{VpcPeeringConnections: kit.Map(rows, toPeering), NextToken: next}, err
 }
 
 // toPeering shows a peering. What blocks the accepter's VPC has, the requester learns when

@@ -3,6 +3,7 @@ package vpc
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"net/netip"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -42,10 +44,6 @@ func (a *API) registerPrefixLists(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, handle("DescribePrefixLists", false), a.describePrefixLists)
 }
 
-func getPrefixList(c *action.Call, id *string) (*model.PrefixList, error) {
-	return resource.Require(c, resource.PrefixListKind, store.PrefixLists, ptr.Val(id))
-}
-
 func checkPrefixListName(name string) error {
 	switch {
 	case name == "" || len(name) > 255:
@@ -71,8 +69,7 @@ func checkCreatePrefixList(in *gen.CreateManagedPrefixListRequest) error {
 	if _, err := parsePrefixEntries(in.Entries); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "prefix-list")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "prefix-list")
 }
 
 // parsePrefixEntries checks the entries of a request, each block once.
@@ -125,16 +122,13 @@ func (a *API) createManagedPrefixList(c *action.Call, in *gen.CreateManagedPrefi
 	if err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "prefix-list")
-	if err != nil {
+	if err := a.cloud.CheckQuota(c, quotaPrefixLists, resource.PrefixLists.Count(c), 1); err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaPrefixLists, resource.Count(resource.OwnedRows(store.PrefixLists)(c), nil), 1); err != nil {
-		return nil, err
-	}
+	tags := resource.NewTags(in.TagSpecifications, "prefix-list")
 	l := &model.PrefixList{
 		ID: ids.New(ids.PrefixList), Owned: c.Owner(), Name: *in.PrefixListName, MaxEntries: int(min(*in.MaxEntries, 1<<20)),
-		Version: 1, Entries: entries, Created: c.Now(), Tags: tags["prefix-list"].Clone(),
+		Version: 1, Entries: entries, Created: c.Now(), Tags: tags,
 	}
 	if err := a.checkSize(c, l); err != nil {
 		return nil, err
@@ -194,7 +188,7 @@ func (a *API) modifyManagedPrefixList(c *action.Call, in *gen.ModifyManagedPrefi
 	if err := checkModifyPrefixList(in); err != nil {
 		return nil, err
 	}
-	l, err := getPrefixList(c, in.PrefixListId)
+	l, err := resource.PrefixLists.Require(c, ptr.Val(in.PrefixListId))
 	if err != nil {
 		return nil, err
 	}
@@ -282,7 +276,7 @@ func (a *API) checkUsers(c *action.Call, l *model.PrefixList) error {
 }
 
 func (a *API) restoreManagedPrefixListVersion(c *action.Call, in *gen.RestoreManagedPrefixListVersionRequest) (*gen.RestoreManagedPrefixListVersionResult, error) {
-	l, err := getPrefixList(c, in.PrefixListId)
+	l, err := resource.PrefixLists.Require(c, ptr.Val(in.PrefixListId))
 	if err != nil {
 		return nil, err
 	}
@@ -306,7 +300,7 @@ func noVersion(l *model.PrefixList, v int64) error {
 }
 
 func (a *API) deleteManagedPrefixList(c *action.Call, in *gen.DeleteManagedPrefixListRequest) (*gen.DeleteManagedPrefixListResult, error) {
-	l, err := getPrefixList(c, in.PrefixListId)
+	l, err := resource.PrefixLists.Require(c, ptr.Val(in.PrefixListId))
 	if err != nil {
 		return nil, err
 	}
@@ -330,37 +324,21 @@ func prefixListUsers(r store.Reader, id string) iter.Seq[*gen.PrefixListAssociat
 			owners[t.ID] = t.Account
 		}
 	}
-	users := make([]*gen.PrefixListAssociation, 0, len(owners))
-	for resourceID, account := range owners {
-		users = append(users, &gen.PrefixListAssociation{ResourceId: &resourceID, ResourceOwner: &account})
-	}
-	slices.SortFunc(users, func(x, y *gen.PrefixListAssociation) int { return cmp.Compare(*x.ResourceId, *y.ResourceId) })
-	return slices.Values(users)
+	return slices.Values(kit.Map(slices.Sorted(maps.Keys(owners)), func(id string) *gen.PrefixListAssociation {
+		return &gen.PrefixListAssociation{ResourceId: &id, ResourceOwner: new(owners[id])}
+	}))
 }
 
-var prefixListListing = &resource.Listing[*model.PrefixList]{
-	Action: "DescribeManagedPrefixLists",
-	Kind:   resource.PrefixListKind,
-	Rows:   resource.OwnedRows(store.PrefixLists),
-	Get:    resource.OwnedByID(store.PrefixLists),
-	ID:     func(l *model.PrefixList) string { return l.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 100},
-	Filters: wire.FilterTable[*model.PrefixList]{
-		Tags: func(l *model.PrefixList) map[string]string { return l.Tags },
-		Fields: map[string]func(*model.PrefixList) []string{
-			"owner-id":         func(l *model.PrefixList) []string { return resource.StringValue(l.Account) },
-			"prefix-list-id":   func(l *model.PrefixList) []string { return resource.StringValue(l.ID) },
-			"prefix-list-name": func(l *model.PrefixList) []string { return resource.StringValue(l.Name) },
-		},
-	},
-}
+var prefixListListing = resource.PrefixLists.Listing("DescribeManagedPrefixLists", wire.PageLimits{Min: 1, Max: 100},
+	resource.Fields[*model.PrefixList]{
+		"owner-id":         func(l *model.PrefixList) []string { return resource.StringValue(l.Account) },
+		"prefix-list-id":   func(l *model.PrefixList) []string { return resource.StringValue(l.ID) },
+		"prefix-list-name": func(l *model.PrefixList) []string { return resource.StringValue(l.Name) },
+	})
 
 func (a *API) describeManagedPrefixLists(c *action.Call, in *gen.DescribeManagedPrefixListsRequest) (*gen.DescribeManagedPrefixListsResult, error) {
-	rows, next, err := prefixListListing.Page(c, resource.Selection{IDs: in.PrefixListIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeManagedPrefixListsResult{PrefixLists: resource.Convert(rows, toPrefixList), NextToken: next}, nil
+	rows, next, err := prefixListListing.Page(c, in.PrefixListIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeManagedPrefixListsResult{PrefixLists: kit.Map(rows, toPrefixList), NextToken: next}, err
 }
 
 // The states of prefix lists: what was done last, and at once.
@@ -390,7 +368,7 @@ func toPrefixList(l *model.PrefixList) *gen.ManagedPrefixList {
 }
 
 func (a *API) getManagedPrefixListEntries(c *action.Call, in *gen.GetManagedPrefixListEntriesRequest) (*gen.GetManagedPrefixListEntriesResult, error) {
-	l, err := getPrefixList(c, in.PrefixListId)
+	l, err := resource.PrefixLists.Require(c, ptr.Val(in.PrefixListId))
 	if err != nil {
 		return nil, err
 	}
@@ -411,11 +389,11 @@ func (a *API) getManagedPrefixListEntries(c *action.Call, in *gen.GetManagedPref
 	to := func(e model.PrefixEntry) *gen.PrefixListEntry {
 		return &gen.PrefixListEntry{Cidr: new(e.CIDR.String()), Description: ptr.NonZero(e.Description)}
 	}
-	return &gen.GetManagedPrefixListEntriesResult{Entries: resource.Convert(rows, to), NextToken: next}, nil
+	return &gen.GetManagedPrefixListEntriesResult{Entries: kit.Map(rows, to), NextToken: next}, nil
 }
 
 func (a *API) getManagedPrefixListAssociations(c *action.Call, in *gen.GetManagedPrefixListAssociationsRequest) (*gen.GetManagedPrefixListAssociationsResult, error) {
-	l, err := getPrefixList(c, in.PrefixListId)
+	l, err := resource.PrefixLists.Require(c, ptr.Val(in.PrefixListId))
 	if err != nil {
 		return nil, err
 	}

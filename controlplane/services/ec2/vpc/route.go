@@ -34,13 +34,7 @@ func (a *API) registerRoutes(r *wire.Registry[*action.Call]) {
 type destination struct{ cidr, ipv6, list *string }
 
 func (d destination) check() error {
-	n := 0
-	for _, p := range []*string{d.cidr, d.ipv6, d.list} {
-		if p != nil {
-			n++
-		}
-	}
-	switch {
+	switch n := countTrue(d.cidr != nil, d.ipv6 != nil, d.list != nil); {
 	case n == 0:
 		return apierr.New("MissingParameter", "The request must contain exactly one of: destinationCidrBlock, destinationIpv6CidrBlock, destinationPrefixListId")
 	case n > 1:
@@ -150,7 +144,7 @@ func (a *API) createRoute(c *action.Call, in *gen.CreateRouteRequest) (*gen.Crea
 	if err := q.check(); err != nil {
 		return nil, err
 	}
-	t, err := getRouteTable(c, *in.RouteTableId)
+	t, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +155,7 @@ func (a *API) createRoute(c *action.Call, in *gen.CreateRouteRequest) (*gen.Crea
 	if findRoute(t, r) >= 0 {
 		return nil, apierr.New("RouteAlreadyExists", "The route identified by %s already exists.", shown(r))
 	}
-	if err := a.cloud.CheckQuota(c, quotaRoutes, routesCounted(c, t), weight(c, r)); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaRoutes, routesCounted(c, t), listWeight(c, r.PrefixList)); err != nil {
 		return nil, err
 	}
 	r.Origin = "CreateRoute"
@@ -174,19 +168,10 @@ func (a *API) createRoute(c *action.Call, in *gen.CreateRouteRequest) (*gen.Crea
 func routesCounted(r store.Reader, t *model.RouteTable) (n int) {
 	for _, x := range t.Routes {
 		if x.Origin != localOrigin {
-			n += weight(r, x)
+			n += listWeight(r, x.PrefixList)
 		}
 	}
 	return n
-}
-
-// weight is for how many routes one counts: a prefix list for as many as it may have
-// entries.
-func weight(r store.Reader, x model.Route) int {
-	if l := store.PrefixLists.Get(r, x.PrefixList); x.PrefixList != "" && l != nil {
-		return l.MaxEntries
-	}
-	return 1
 }
 
 // linkLocal is where metadata, DNS and time are, whatever the routes say.
@@ -199,7 +184,7 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 		return r, err
 	}
 	if r.PrefixList != "" {
-		if _, err := resource.Require(c, resource.PrefixListKind, store.PrefixLists, r.PrefixList); err != nil {
+		if _, err := resource.PrefixLists.Require(c, r.PrefixList); err != nil {
 			return r, err
 		}
 	} else if linkLocal.Contains(r.Destination.Addr()) {
@@ -284,7 +269,7 @@ func resolveTarget(c *action.Call, t *model.RouteTable, named routeTarget) (stri
 		}
 		return id, nil
 	case "networkInterfaceId":
-		i, err := GetInterface(c, id)
+		i, err := resource.Interfaces.Require(c, id)
 		if err == nil && i.VPC != t.VPC {
 			err = differentNetworks(table, "interface "+id)
 		}
@@ -311,7 +296,7 @@ func routeGateway(c *action.Call, id string) (*model.InternetGateway, error) {
 
 // soleInterface returns the interface of an instance that has one.
 func soleInterface(c *action.Call, instance string) (*model.Interface, error) {
-	i, err := resource.Require(c, resource.InstanceKind, store.Instances, instance)
+	i, err := resource.Instances.Require(c, instance)
 	if err != nil {
 		return nil, err
 	}
@@ -330,7 +315,7 @@ func (a *API) replaceRoute(c *action.Call, in *gen.ReplaceRouteRequest) (*gen.Re
 	if err := q.check(); err != nil {
 		return nil, err
 	}
-	t, err := getRouteTable(c, *in.RouteTableId)
+	t, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}
@@ -354,7 +339,7 @@ func (a *API) deleteRoute(c *action.Call, in *gen.DeleteRouteRequest) (*gen.Dele
 	if err := d.check(); err != nil {
 		return nil, err
 	}
-	t, err := getRouteTable(c, *in.RouteTableId)
+	t, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}

@@ -8,47 +8,37 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
 type routeTableRow = resource.RowWithReader[*model.RouteTable]
 
-var routeTableListing = &resource.Listing[routeTableRow]{
-	Action: "DescribeRouteTables",
-	Kind:   resource.RouteTableKind,
-	Rows:   resource.RowsWithReader(store.RouteTables),
-	Get:    resource.RowWithReaderByID(store.RouteTables),
-	ID:     func(t routeTableRow) string { return t.Row.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 100},
-	Filters: wire.FilterTable[routeTableRow]{
-		Tags: func(t routeTableRow) map[string]string { return t.Row.Tags },
-		Fields: map[string]func(routeTableRow) []string{
-			"association.main":                       routeTableMain,
-			"association.route-table-association-id": routeTableAssociations,
-			"association.route-table-id":             routeTableAssociated,
-			"association.subnet-id":                  func(t routeTableRow) []string { return slices.Collect(maps.Keys(t.Row.Subnets)) },
-			"owner-id":                               func(t routeTableRow) []string { return resource.StringValue(t.Row.Account) },
-			"route-table-id":                         func(t routeTableRow) []string { return resource.StringValue(t.Row.ID) },
-			"route.destination-cidr-block":           eachRoute(func(r *gen.Route) *string { return r.DestinationCidrBlock }),
-			"route.destination-prefix-list-id":       eachRoute(func(r *gen.Route) *string { return r.DestinationPrefixListId }),
-			"route.gateway-id":                       eachRoute(func(r *gen.Route) *string { return r.GatewayId }),
-			"route.instance-id":                      eachRoute(func(r *gen.Route) *string { return r.InstanceId }),
-			"route.nat-gateway-id":                   eachRoute(func(r *gen.Route) *string { return r.NatGatewayId }),
-			"route.network-interface-id":             eachRoute(func(r *gen.Route) *string { return r.NetworkInterfaceId }),
-			"route.origin":                           eachRoute(func(r *gen.Route) *string { return r.Origin }),
-			"route.state":                            eachRoute(func(r *gen.Route) *string { return r.State }),
-			"route.vpc-peering-connection-id":        eachRoute(func(r *gen.Route) *string { return r.VpcPeeringConnectionId }),
-			"route.egress-only-internet-gateway-id":  eachRoute(func(r *gen.Route) *string { return r.EgressOnlyInternetGatewayId }),
-			"vpc-id":                                 func(t routeTableRow) []string { return resource.StringValue(t.Row.VPC) },
+var routeTableListing = resource.RouteTables.ListingWithReader("DescribeRouteTables", wire.PageLimits{Min: 5, Max: 100},
+	resource.Fields[routeTableRow]{
+		"association.main":                       routeTableMain,
+		"association.route-table-association-id": routeTableAssociations,
+		"association.route-table-id":             routeTableAssociated,
+		"association.subnet-id":                  func(t routeTableRow) []string { return slices.Collect(maps.Keys(t.Row.Subnets)) },
+		"owner-id":                               func(t routeTableRow) []string { return resource.StringValue(t.Row.Account) },
+		"route-table-id":                         func(t routeTableRow) []string { return resource.StringValue(t.Row.ID) },
+		"route.destination-cidr-block":           eachRoute(func(r *gen.Route) *string { return r.DestinationCidrBlock }),
+		"route.destination-prefix-list-id":       eachRoute(func(r *gen.Route) *string { return r.DestinationPrefixListId }),
+		"route.gateway-id":                       eachRoute(func(r *gen.Route) *string { return r.GatewayId }),
+		"route.instance-id":                      eachRoute(func(r *gen.Route) *string { return r.InstanceId }),
+		"route.nat-gateway-id":                   eachRoute(func(r *gen.Route) *string { return r.NatGatewayId }),
+		"route.network-interface-id":             eachRoute(func(r *gen.Route) *string { return r.NetworkInterfaceId }),
+		"route.origin":                           eachRoute(func(r *gen.Route) *string { return r.Origin }),
+		"route.state":                            eachRoute(func(r *gen.Route) *string { return r.State }),
+		"route.vpc-peering-connection-id":        eachRoute(func(r *gen.Route) *string { return r.VpcPeeringConnectionId }),
+		"route.egress-only-internet-gateway-id":  eachRoute(func(r *gen.Route) *string { return r.EgressOnlyInternetGatewayId }),
+		"vpc-id":                                 func(t routeTableRow) []string { return resource.StringValue(t.Row.VPC) },
 
-			"association.gateway-id":            resource.NoValue[routeTableRow],
-			"route.destination-ipv6-cidr-block": resource.NoValue[routeTableRow],
-			"route.transit-gateway-id":          resource.NoValue[routeTableRow],
-		},
-	},
-}
+		"association.gateway-id":            resource.NoValue[routeTableRow],
+		"route.destination-ipv6-cidr-block": resource.NoValue[routeTableRow],
+		"route.transit-gateway-id":          resource.NoValue[routeTableRow],
+	})
 
 // routeTableMain has a value for each of a table's associations.
 func routeTableMain(t routeTableRow) (out []string) {
@@ -90,11 +80,8 @@ func eachRoute(of func(*gen.Route) *string) func(routeTableRow) []string {
 }
 
 func (a *API) describeRouteTables(c *action.Call, in *gen.DescribeRouteTablesRequest) (*gen.DescribeRouteTablesResult, error) {
-	rows, next, err := routeTableListing.Page(c, resource.Selection{IDs: in.RouteTableIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeRouteTablesResult{RouteTables: resource.Convert(rows, toRouteTable), NextToken: next}, nil
+	rows, next, err := routeTableListing.Page(c, in.RouteTableIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeRouteTablesResult{RouteTables: kit.Map(rows, toRouteTable), NextToken: next}, err
 }
 
 func toRouteTable(row routeTableRow) *gen.RouteTable {
@@ -105,7 +92,7 @@ func toRouteTable(row routeTableRow) *gen.RouteTable {
 		VpcId:           &t.VPC,
 		Associations:    []*gen.RouteTableAssociation{},
 		PropagatingVgws: []*gen.PropagatingVgw{},
-		Routes:          make([]*gen.Route, 0, len(t.Routes)),
+		Routes:          kit.Map(t.Routes, func(r model.Route) *gen.Route { return toRoute(row.Reader, t, r) }),
 		Tags:            resource.TagsOrEmpty(t.Tags),
 	}
 	if t.Main {
@@ -113,9 +100,6 @@ func toRouteTable(row routeTableRow) *gen.RouteTable {
 	}
 	for _, subnet := range slices.Sorted(maps.Keys(t.Subnets)) {
 		out.Associations = append(out.Associations, toRouteTableAssociation(t, t.Subnets[subnet], subnet))
-	}
-	for _, r := range t.Routes {
-		out.Routes = append(out.Routes, toRoute(row.Reader, t, r))
 	}
 	return out
 }

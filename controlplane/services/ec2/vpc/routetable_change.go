@@ -14,8 +14,7 @@ import (
 func (a *API) registerRouteTableChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateRouteTable", Resource: "route-table", Mutates: true}, a.createRouteTable)
 	wire.Check(r, "CreateRouteTable", func(in *gen.CreateRouteTableRequest) error {
-		_, err := resource.ParseTagSpecs(in.TagSpecifications, "route-table")
-		return err
+		return resource.CheckTagSpecs(in.TagSpecifications, "route-table")
 	})
 	wire.Handle(r, wire.Spec{Name: "DeleteRouteTable", Resource: "route-table", Mutates: true}, a.deleteRouteTable)
 	wire.Handle(r, wire.Spec{Name: "AssociateRouteTable", Resource: "route-table", Mutates: true, Partial: "with subnets; no gateway route tables"}, a.associateRouteTable)
@@ -24,16 +23,12 @@ func (a *API) registerRouteTableChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ReplaceRouteTableAssociation", Resource: "route-table", Mutates: true}, a.replaceRouteTableAssociation)
 }
 
-func getRouteTable(c *action.Call, id string) (*model.RouteTable, error) {
-	return resource.Require(c, resource.RouteTableKind, store.RouteTables, id)
-}
-
 func (a *API) createRouteTable(c *action.Call, in *gen.CreateRouteTableRequest) (*gen.CreateRouteTableResult, error) {
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "route-table")
 	if err != nil {
 		return nil, err
 	}
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +44,7 @@ func (a *API) createRouteTable(c *action.Call, in *gen.CreateRouteTableRequest) 
 }
 
 func (a *API) deleteRouteTable(c *action.Call, in *gen.DeleteRouteTableRequest) (*gen.DeleteRouteTableResult, error) {
-	t, err := getRouteTable(c, *in.RouteTableId)
+	t, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}
@@ -101,11 +96,11 @@ func (a *API) associateRouteTable(c *action.Call, in *gen.AssociateRouteTableReq
 	if err := checkAssociateRouteTable(in); err != nil {
 		return nil, err
 	}
-	t, err := getRouteTable(c, *in.RouteTableId)
+	t, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +158,7 @@ func (a *API) replaceRouteTableAssociation(c *action.Call, in *gen.ReplaceRouteT
 	if err != nil {
 		return nil, err
 	}
-	to, err := getRouteTable(c, *in.RouteTableId)
+	to, err := resource.RouteTables.Require(c, *in.RouteTableId)
 	if err != nil {
 		return nil, err
 	}

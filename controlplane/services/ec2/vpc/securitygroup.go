@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -39,23 +40,19 @@ func checkCreateSecurityGroup(in *gen.CreateSecurityGroupRequest) error {
 	case !validGroupText(description):
 		return apierr.New("InvalidParameterValue", "Invalid security group description. Valid descriptions are strings less than 256 characters from the following set:  a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*")
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "security-group")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "security-group")
 }
 
 func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupRequest) (*gen.CreateSecurityGroupResult, error) {
 	if err := checkCreateSecurityGroup(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "security-group")
-	if err != nil {
-		return nil, err
-	}
 	var vpc *model.VPC
+	var err error
 	if in.VpcId == nil {
 		vpc, err = defaultVPC(c)
 	} else {
-		vpc, err = getVPC(c, *in.VpcId)
+		vpc, err = resource.VPCs.Require(c, *in.VpcId)
 	}
 	if err != nil {
 		return nil, err
@@ -67,9 +64,10 @@ func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupReq
 	if err := a.cloud.CheckQuota(c, quotaGroups, resource.Count(store.SecurityGroups.By(c, "vpc", vpc.ID), nil), 1); err != nil {
 		return nil, err
 	}
+	tags := resource.NewTags(in.TagSpecifications, "security-group")
 	g := &model.SecurityGroup{
 		ID: ids.New(ids.SecurityGroup), Owned: c.Owner(), VPC: vpc.ID,
-		Name: name, Description: *in.Description, Created: c.Now(), Tags: tags["security-group"].Clone(),
+		Name: name, Description: *in.Description, Created: c.Now(), Tags: tags,
 	}
 	if err := store.SecurityGroups.Put(c.Tx, g); err != nil {
 		return nil, err
@@ -94,7 +92,7 @@ func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupReq
 	if g.Name == defaultGroupName {
 		return nil, apierr.New("CannotDelete", "the specified group: \"%s\" name: \"%s\" cannot be deleted by a user", g.ID, g.Name)
 	}
-	for range store.Interfaces.By(c, "group", g.ID) {
+	if store.Interfaces.Has(c, "group", g.ID) {
 		return nil, apierr.New("DependencyViolation", "resource %s has a dependent object", g.ID)
 	}
 	for r := range store.SecurityRules.By(c, "source", g.ID) {
@@ -117,17 +115,9 @@ func deleteGroup(c *action.Call, g *model.SecurityGroup) error {
 
 type groupRow = resource.RowWithReader[*model.SecurityGroup]
 
-var groupListing = &resource.Listing[groupRow]{
-	Action:  "DescribeSecurityGroups",
-	Kind:    resource.SecurityGroupKind,
-	Rows:    resource.RowsWithReader(store.SecurityGroups),
-	Get:     resource.RowWithReaderByID(store.SecurityGroups),
-	ID:      func(g groupRow) string { return g.Row.ID },
-	Limits:  wire.PageLimits{Min: 5, Max: 1000},
-	Filters: groupFilters(),
-}
+var groupListing = resource.SecurityGroups.ListingWithReader("DescribeSecurityGroups", wire.PageLimits{Min: 5, Max: 1000}, groupFilters())
 
-func groupFilters() wire.FilterTable[groupRow] {
+func groupFilters() resource.Fields[groupRow] {
 	fields := map[string]func(groupRow) []string{
 		"description": func(g groupRow) []string { return resource.StringValue(g.Row.Description) },
 		"group-id":    func(g groupRow) []string { return resource.StringValue(g.Row.ID) },
@@ -166,29 +156,20 @@ func groupFilters() wire.FilterTable[groupRow] {
 		fields[prefix+"ipv6-cidr"] = resource.NoValue[groupRow]
 		fields[prefix+"prefix-list-id"] = each(func(_ groupRow, r *model.SecurityRule) []string { return resource.StringValue(r.PrefixList) })
 	}
-	return wire.FilterTable[groupRow]{Fields: fields, Tags: func(g groupRow) map[string]string { return g.Row.Tags }}
+	return fields
 }
 
 func (a *API) describeSecurityGroups(c *action.Call, in *gen.DescribeSecurityGroupsRequest) (*gen.DescribeSecurityGroupsResult, error) {
-	wanted := in.GroupIds
-	if len(in.GroupNames) > 0 {
-		vpc, err := defaultVPC(c)
+	wanted := slices.Clip(in.GroupIds)
+	for _, name := range in.GroupNames {
+		g, err := groupByIDOrName(c, nil, &name)
 		if err != nil {
 			return nil, err
 		}
-		for _, name := range in.GroupNames {
-			g := store.SecurityGroups.First(c, "name", store.Key(vpc.ID, name))
-			if g == nil {
-				return nil, groupNameNotFound(name, vpc.ID)
-			}
-			wanted = append(slices.Clip(wanted), g.ID)
-		}
+		wanted = append(wanted, g.ID)
 	}
-	rows, next, err := groupListing.Page(c, resource.Selection{IDs: wanted, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeSecurityGroupsResult{SecurityGroups: resource.Convert(rows, toSecurityGroup), NextToken: next}, nil
+	rows, next, err := groupListing.Page(c, wanted, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSecurityGroupsResult{SecurityGroups: kit.Map(rows, toSecurityGroup), NextToken: next}, err
 }
 
 func toSecurityGroup(g groupRow) *gen.SecurityGroup {
@@ -207,16 +188,10 @@ func toSecurityGroup(g groupRow) *gen.SecurityGroup {
 
 // rulesOf returns a group's rules of a direction, oldest first.
 func rulesOf(r store.Reader, group string, egress bool) []*model.SecurityRule {
-	var out []*model.SecurityRule
-	for rule := range store.SecurityRules.By(r, "group", group) {
-		if rule.Egress == egress {
-			out = append(out, rule)
-		}
-	}
-	slices.SortStableFunc(out, func(x, y *model.SecurityRule) int {
+	rules := resource.Where(store.SecurityRules.By(r, "group", group), func(rule *model.SecurityRule) bool { return rule.Egress == egress })
+	return slices.SortedFunc(rules, func(x, y *model.SecurityRule) int {
 		return cmp.Or(x.Created.Compare(y.Created), cmp.Compare(x.ID, y.ID))
 	})
-	return out
 }
 
 // toPermissions shows rules as DescribeSecurityGroups does: those with the same
@@ -287,7 +262,7 @@ func groupByIDOrName(c *action.Call, id, name *string) (*model.SecurityGroup, er
 	case id != nil && name != nil:
 		return nil, apierr.New("InvalidParameterCombination", "The parameter groupName cannot be used with the parameter groupId")
 	case id != nil:
-		return getGroup(c, *id)
+		return resource.SecurityGroups.Require(c, *id)
 	case name == nil:
 		return nil, apierr.New("MissingParameter", "The request must contain the parameter groupName or groupId")
 	}
@@ -317,7 +292,7 @@ func (a *API) ResolveGroups(c *action.Call, vpc string, wanted, names []string) 
 		return nil, err
 	}
 	for _, id := range wanted {
-		g, err := getGroup(c, id)
+		g, err := resource.SecurityGroups.Require(c, id)
 		if err != nil {
 			return nil, err
 		}

@@ -309,7 +309,7 @@ func resolveLists(c *action.Call, rules []statedRule) error {
 		if r.list == "" {
 			continue
 		}
-		if _, err := getPrefixList(c, &r.list); err != nil {
+		if _, err := resource.PrefixLists.Require(c, r.list); err != nil {
 			return err
 		}
 	}
@@ -326,7 +326,7 @@ func otherNetwork() error {
 func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGroupPair) (*model.SecurityGroup, error) {
 	user := ptr.Val(pair.UserId)
 	if user == "" || user == c.Account {
-		source, err := getGroup(c, *pair.GroupId)
+		source, err := resource.SecurityGroups.Require(c, *pair.GroupId)
 		if err != nil || source.VPC == group.VPC {
 			return source, err
 		}
@@ -377,6 +377,7 @@ func ruleWeight(r store.Reader, rules []*model.SecurityRule) (n int) {
 	return n
 }
 
+// listWeight returns how many rules or routes one entry counts as. A prefix list counts with its maximum size.
 func listWeight(r store.Reader, list string) int {
 	if l := store.PrefixLists.Get(r, list); list != "" && l != nil {
 		return l.MaxEntries

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -25,15 +26,9 @@ func (a *API) registerSecurityRules(r *wire.Registry[*action.Call]) {
 		return s
 	}
 	wire.Handle(r, adding("AuthorizeSecurityGroupIngress"), a.authorizeIngress)
-	wire.Check(r, "AuthorizeSecurityGroupIngress", func(in *gen.AuthorizeSecurityGroupIngressRequest) error {
-		_, err := ingressRules(in)
-		return err
-	})
+	wire.Check(r, "AuthorizeSecurityGroupIngress", resource.Parses(ingressRules))
 	wire.Handle(r, adding("AuthorizeSecurityGroupEgress"), a.authorizeEgress)
-	wire.Check(r, "AuthorizeSecurityGroupEgress", func(in *gen.AuthorizeSecurityGroupEgressRequest) error {
-		_, err := egressRules(in)
-		return err
-	})
+	wire.Check(r, "AuthorizeSecurityGroupEgress", resource.Parses(egressRules))
 	wire.Handle(r, spec("RevokeSecurityGroupIngress"), a.revokeIngress)
 	wire.Handle(r, spec("RevokeSecurityGroupEgress"), a.revokeEgress)
 	wire.Handle(r, adding("ModifySecurityGroupRules"), a.modifySecurityGroupRules)
@@ -86,10 +81,7 @@ func (a *API) authorizeIngress(c *action.Call, in *gen.AuthorizeSecurityGroupIng
 		return nil, err
 	}
 	added, err := a.authorize(c, g, false, rules)
-	if err != nil {
-		return nil, err
-	}
-	return &gen.AuthorizeSecurityGroupIngressResult{Return: new(true), SecurityGroupRules: resource.Convert(added, ruleIn(c))}, nil
+	return &gen.AuthorizeSecurityGroupIngressResult{Return: new(true), SecurityGroupRules: kit.Map(added, ruleIn(c))}, err
 }
 
 func (a *API) authorizeEgress(c *action.Call, in *gen.AuthorizeSecurityGroupEgressRequest) (*gen.AuthorizeSecurityGroupEgressResult, error) {
@@ -97,15 +89,12 @@ func (a *API) authorizeEgress(c *action.Call, in *gen.AuthorizeSecurityGroupEgre
 	if err != nil {
 		return nil, err
 	}
-	g, err := getGroup(c, ptr.Val(in.GroupId))
+	g, err := resource.SecurityGroups.Require(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
 	added, err := a.authorize(c, g, true, rules)
-	if err != nil {
-		return nil, err
-	}
-	return &gen.AuthorizeSecurityGroupEgressResult{Return: new(true), SecurityGroupRules: resource.Convert(added, ruleIn(c))}, nil
+	return &gen.AuthorizeSecurityGroupEgressResult{Return: new(true), SecurityGroupRules: kit.Map(added, ruleIn(c))}, err
 }
 
 // authorize adds rules to a group: all of them, or none.
@@ -117,13 +106,11 @@ func (a *API) authorize(c *action.Call, g *model.SecurityGroup, egress bool, n n
 		return nil, err
 	}
 	existing := ruleIndex(c, g.ID, egress)
+	more := 0
 	for _, s := range n.stated {
 		if existing[s.permission] != nil {
 			return nil, duplicateRule(s.permission)
 		}
-	}
-	more := 0
-	for _, s := range n.stated {
 		more += listWeight(c, s.list)
 	}
 	if err := a.cloud.CheckQuota(c, quotaGroupRules, ruleWeight(c, rulesOf(c, g.ID, egress)), more); err != nil {
@@ -155,10 +142,8 @@ func ruleNotFound() error {
 // ruleIndex returns a group's rules of a direction by what they permit.
 func ruleIndex(r store.Reader, group string, egress bool) map[permission]*model.SecurityRule {
 	out := map[permission]*model.SecurityRule{}
-	for rule := range store.SecurityRules.By(r, "group", group) {
-		if rule.Egress == egress {
-			out[permissionOf(rule)] = rule
-		}
+	for _, rule := range rulesOf(r, group, egress) {
+		out[permissionOf(rule)] = rule
 	}
 	return out
 }
@@ -169,22 +154,18 @@ func (a *API) revokeIngress(c *action.Call, in *gen.RevokeSecurityGroupIngressRe
 		return nil, err
 	}
 	flat := flatPermission{in.CidrIp, in.IpProtocol, in.SourceSecurityGroupName, in.SourceSecurityGroupOwnerId, in.FromPort, in.ToPort}
-	if err := revoke(c, g, false, in.IpPermissions, flat, in.SecurityGroupRuleIds); err != nil {
-		return nil, err
-	}
-	return &gen.RevokeSecurityGroupIngressResult{Return: new(true)}, nil
+	err = revoke(c, g, false, in.IpPermissions, flat, in.SecurityGroupRuleIds)
+	return &gen.RevokeSecurityGroupIngressResult{Return: new(true)}, err
 }
 
 func (a *API) revokeEgress(c *action.Call, in *gen.RevokeSecurityGroupEgressRequest) (*gen.RevokeSecurityGroupEgressResult, error) {
-	g, err := getGroup(c, ptr.Val(in.GroupId))
+	g, err := resource.SecurityGroups.Require(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
 	flat := flatPermission{in.CidrIp, in.IpProtocol, in.SourceSecurityGroupName, in.SourceSecurityGroupOwnerId, in.FromPort, in.ToPort}
-	if err := revoke(c, g, true, in.IpPermissions, flat, in.SecurityGroupRuleIds); err != nil {
-		return nil, err
-	}
-	return &gen.RevokeSecurityGroupEgressResult{Return: new(true)}, nil
+	err = revoke(c, g, true, in.IpPermissions, flat, in.SecurityGroupRuleIds)
+	return &gen.RevokeSecurityGroupEgressResult{Return: new(true)}, err
 }
 
 // revoke removes rules of a group, named by what they permit or by id: all of them, or
@@ -279,10 +260,8 @@ func (a *API) updateDescriptionsIngress(c *action.Call, in *gen.UpdateSecurityGr
 	if err != nil {
 		return nil, err
 	}
-	if err := updateDescriptions(c, g, false, in.IpPermissions, in.SecurityGroupRuleDescriptions); err != nil {
-		return nil, err
-	}
-	return &gen.UpdateSecurityGroupRuleDescriptionsIngressResult{Return: new(true)}, nil
+	err = updateDescriptions(c, g, false, in.IpPermissions, in.SecurityGroupRuleDescriptions)
+	return &gen.UpdateSecurityGroupRuleDescriptionsIngressResult{Return: new(true)}, err
 }
 
 func (a *API) updateDescriptionsEgress(c *action.Call, in *gen.UpdateSecurityGroupRuleDescriptionsEgressRequest) (*gen.UpdateSecurityGroupRuleDescriptionsEgressResult, error) {
@@ -290,10 +269,8 @@ func (a *API) updateDescriptionsEgress(c *action.Call, in *gen.UpdateSecurityGro
 	if err != nil {
 		return nil, err
 	}
-	if err := updateDescriptions(c, g, true, in.IpPermissions, in.SecurityGroupRuleDescriptions); err != nil {
-		return nil, err
-	}
-	return &gen.UpdateSecurityGroupRuleDescriptionsEgressResult{Return: new(true)}, nil
+	err = updateDescriptions(c, g, true, in.IpPermissions, in.SecurityGroupRuleDescriptions)
+	return &gen.UpdateSecurityGroupRuleDescriptionsEgressResult{Return: new(true)}, err
 }
 
 // updateDescriptions writes the descriptions of rules, named by what they permit or by
@@ -339,7 +316,7 @@ func updateDescriptions(c *action.Call, g *model.SecurityGroup, egress bool, per
 }
 
 func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGroupRulesRequest) (*gen.ModifySecurityGroupRulesResult, error) {
-	g, err := getGroup(c, ptr.Val(in.GroupId))
+	g, err := resource.SecurityGroups.Require(c, ptr.Val(in.GroupId))
 	if err != nil {
 		return nil, err
 	}
@@ -392,27 +369,22 @@ func modifiedRule(c *action.Call, g *model.SecurityGroup, rule *model.SecurityRu
 		return nil, apierr.New("InvalidParameterValue", "Invalid value for portRange. Must specify both from and to ports with TCP/UDP.")
 	}
 	p := &gen.IpPermission{IpProtocol: want.IpProtocol, FromPort: want.FromPort, ToPort: want.ToPort}
-	sources := 0
 	if want.CidrIpv4 != nil {
 		if cidr, err := netip.ParsePrefix(*want.CidrIpv4); err == nil && cidr != cidr.Masked() {
 			return nil, apierr.New("InvalidParameterValue", "CIDR block %s is malformed; %s is the range that it is in", cidr, cidr.Masked())
 		}
 		p.IpRanges = []*gen.IpRange{{CidrIp: want.CidrIpv4, Description: want.Description}}
-		sources++
 	}
 	if want.CidrIpv6 != nil {
 		p.Ipv6Ranges = []*gen.Ipv6Range{{CidrIpv6: want.CidrIpv6}}
-		sources++
 	}
 	if want.PrefixListId != nil {
 		p.PrefixListIds = []*gen.PrefixListId{{PrefixListId: want.PrefixListId}}
-		sources++
 	}
 	if want.ReferencedGroupId != nil {
 		p.UserIdGroupPairs = []*gen.UserIdGroupPair{{GroupId: want.ReferencedGroupId, Description: want.Description}}
-		sources++
 	}
-	if sources > 1 {
+	if countTrue(want.CidrIpv4 != nil, want.CidrIpv6 != nil, want.PrefixListId != nil, want.ReferencedGroupId != nil) > 1 {
 		return nil, apierr.New("InvalidParameterCombination", "A rule has one of cidrIpv4, cidrIpv6, prefixListId and referencedGroupId, and only one.")
 	}
 	stated, err := parsePermissions([]*gen.IpPermission{p})
@@ -435,21 +407,11 @@ func modifiedRule(c *action.Call, g *model.SecurityGroup, rule *model.SecurityRu
 	return &changed, nil
 }
 
-var ruleListing = &resource.Listing[*model.SecurityRule]{
-	Action: "DescribeSecurityGroupRules",
-	Kind:   resource.SecurityRuleKind,
-	Rows:   resource.OwnedRows(store.SecurityRules),
-	Get:    resource.OwnedByID(store.SecurityRules),
-	ID:     func(r *model.SecurityRule) string { return r.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[*model.SecurityRule]{
-		Tags: func(r *model.SecurityRule) map[string]string { return r.Tags },
-		Fields: map[string]func(*model.SecurityRule) []string{
-			"group-id":               func(r *model.SecurityRule) []string { return resource.StringValue(r.Group) },
-			"security-group-rule-id": func(r *model.SecurityRule) []string { return resource.StringValue(r.ID) },
-		},
-	},
-}
+var ruleListing = resource.SecurityRules.Listing("DescribeSecurityGroupRules", wire.PageLimits{Min: 5, Max: 1000},
+	resource.Fields[*model.SecurityRule]{
+		"group-id":               func(r *model.SecurityRule) []string { return resource.StringValue(r.Group) },
+		"security-group-rule-id": func(r *model.SecurityRule) []string { return resource.StringValue(r.ID) },
+	})
 
 func (a *API) describeSecurityGroupRules(c *action.Call, in *gen.DescribeSecurityGroupRulesRequest) (*gen.DescribeSecurityGroupRulesResult, error) {
 	for _, f := range in.Filters {
@@ -459,11 +421,8 @@ func (a *API) describeSecurityGroupRules(c *action.Call, in *gen.DescribeSecurit
 			}
 		}
 	}
-	rows, next, err := ruleListing.Page(c, resource.Selection{IDs: in.SecurityGroupRuleIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeSecurityGroupRulesResult{SecurityGroupRules: resource.Convert(rows, ruleIn(c)), NextToken: next}, nil
+	rows, next, err := ruleListing.Page(c, in.SecurityGroupRuleIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSecurityGroupRulesResult{SecurityGroupRules: kit.Map(rows, ruleIn(c)), NextToken: next}, err
 }
 
 // checkGroupPatterns refuses what can match no group's id: this filter alone does so.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,49 +19,38 @@ import (
 
 type subnetRow = resource.RowWithReader[*model.Subnet]
 
-var subnetListing = &resource.Listing[subnetRow]{
-	Action: "DescribeSubnets",
-	Kind:   resource.SubnetKind,
-	Rows:   resource.RowsWithReader(store.Subnets),
-	Get:    resource.RowWithReaderByID(store.Subnets),
-	ID:     func(s subnetRow) string { return s.Row.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[subnetRow]{
-		Tags: func(s subnetRow) map[string]string { return s.Row.Tags },
-		Fields: map[string]func(subnetRow) []string{
-			"availability-zone":          subnetZone,
-			"availabilityZone":           subnetZone,
-			"availability-zone-id":       subnetZoneID,
-			"availabilityZoneId":         subnetZoneID,
-			"available-ip-address-count": func(s subnetRow) []string { return resource.IntValue(CountFreeAddresses(s.Reader, s.Row)) },
-			"cidr":                       subnetCIDR,
-			"cidr-block":                 subnetCIDR,
-			"cidrBlock":                  subnetCIDR,
-			"default-for-az":             subnetDefault,
-			"defaultForAz":               subnetDefault,
-			"enable-dns64":               resource.ConstantValue[subnetRow]("false"),
-			"ipv6-native":                resource.ConstantValue[subnetRow]("false"),
-			"map-public-ip-on-launch":    func(s subnetRow) []string { return resource.BoolValue(s.Row.MapPublicIP) },
-			"owner-id":                   func(s subnetRow) []string { return resource.StringValue(s.Row.Account) },
-			"state":                      resource.ConstantValue[subnetRow]("available"),
-			"subnet-arn":                 func(s subnetRow) []string { return resource.StringValue(subnetARN(s.Row)) },
-			"subnet-id":                  func(s subnetRow) []string { return resource.StringValue(s.Row.ID) },
-			"vpc-id":                     func(s subnetRow) []string { return resource.StringValue(s.Row.VPC) },
+var subnetListing = resource.Subnets.ListingWithReader("DescribeSubnets", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[subnetRow]{
+	"availability-zone":          subnetZone,
+	"availabilityZone":           subnetZone,
+	"availability-zone-id":       subnetZoneID,
+	"availabilityZoneId":         subnetZoneID,
+	"available-ip-address-count": func(s subnetRow) []string { return resource.IntValue(CountFreeAddresses(s.Reader, s.Row)) },
+	"cidr":                       subnetCIDR,
+	"cidr-block":                 subnetCIDR,
+	"cidrBlock":                  subnetCIDR,
+	"default-for-az":             subnetDefault,
+	"defaultForAz":               subnetDefault,
+	"enable-dns64":               resource.ConstantValue[subnetRow]("false"),
+	"ipv6-native":                resource.ConstantValue[subnetRow]("false"),
+	"map-public-ip-on-launch":    func(s subnetRow) []string { return resource.BoolValue(s.Row.MapPublicIP) },
+	"owner-id":                   func(s subnetRow) []string { return resource.StringValue(s.Row.Account) },
+	"state":                      resource.ConstantValue[subnetRow]("available"),
+	"subnet-arn":                 func(s subnetRow) []string { return resource.StringValue(subnetARN(s.Row)) },
+	"subnet-id":                  func(s subnetRow) []string { return resource.StringValue(s.Row.ID) },
+	"vpc-id":                     func(s subnetRow) []string { return resource.StringValue(s.Row.VPC) },
 
-			"map-customer-owned-ip-on-launch":                                         resource.ConstantValue[subnetRow]("false"),
-			"private-dns-name-options-on-launch.hostname-type":                        func(s subnetRow) []string { return resource.StringValue(HostnameType(s.Row)) },
-			"private-dns-name-options-on-launch.enable-resource-name-dns-a-record":    func(s subnetRow) []string { return resource.BoolValue(s.Row.ARecord) },
-			"private-dns-name-options-on-launch.enable-resource-name-dns-aaaa-record": resource.ConstantValue[subnetRow]("false"),
+	"map-customer-owned-ip-on-launch":                                         resource.ConstantValue[subnetRow]("false"),
+	"private-dns-name-options-on-launch.hostname-type":                        func(s subnetRow) []string { return resource.StringValue(HostnameType(s.Row)) },
+	"private-dns-name-options-on-launch.enable-resource-name-dns-a-record":    func(s subnetRow) []string { return resource.BoolValue(s.Row.ARecord) },
+	"private-dns-name-options-on-launch.enable-resource-name-dns-aaaa-record": resource.ConstantValue[subnetRow]("false"),
 
-			"customer-owned-ipv4-pool":                    resource.NoValue[subnetRow],
-			"enable-lni-at-device-index":                  resource.NoValue[subnetRow],
-			"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[subnetRow],
-			"ipv6-cidr-block-association.association-id":  resource.NoValue[subnetRow],
-			"ipv6-cidr-block-association.state":           resource.NoValue[subnetRow],
-			"outpost-arn":                                 resource.NoValue[subnetRow],
-		},
-	},
-}
+	"customer-owned-ipv4-pool":                    resource.NoValue[subnetRow],
+	"enable-lni-at-device-index":                  resource.NoValue[subnetRow],
+	"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[subnetRow],
+	"ipv6-cidr-block-association.association-id":  resource.NoValue[subnetRow],
+	"ipv6-cidr-block-association.state":           resource.NoValue[subnetRow],
+	"outpost-arn":                                 resource.NoValue[subnetRow],
+})
 
 func subnetZone(s subnetRow) []string    { return resource.StringValue(s.Row.Zone) }
 func subnetZoneID(s subnetRow) []string  { return resource.StringValue(model.ZoneID(s.Row.Zone)) }
@@ -72,11 +62,8 @@ func subnetARN(s *model.Subnet) string {
 }
 
 func (a *API) describeSubnets(c *action.Call, in *gen.DescribeSubnetsRequest) (*gen.DescribeSubnetsResult, error) {
-	rows, next, err := subnetListing.Page(c, resource.Selection{IDs: in.SubnetIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeSubnetsResult{Subnets: resource.Convert(rows, toSubnet), NextToken: next}, nil
+	rows, next, err := subnetListing.Page(c, in.SubnetIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeSubnetsResult{Subnets: kit.Map(rows, toSubnet), NextToken: next}, err
 }
 
 func toSubnet(s subnetRow) *gen.Subnet {

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -40,19 +41,14 @@ func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
 	if _, err := parseBlock("cidrBlock", *in.CidrBlock); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "subnet")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "subnet")
 }
 
 func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.CreateSubnetResult, error) {
 	if err := checkCreateSubnet(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "subnet")
-	if err != nil {
-		return nil, err
-	}
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -75,9 +71,10 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	if err != nil {
 		return nil, err
 	}
+	tags := resource.NewTags(in.TagSpecifications, "subnet")
 	s := &model.Subnet{
 		ID: ids.New(ids.Subnet), Owned: c.Owner(), VPC: v.ID, Zone: zone, CIDR: block,
-		Created: c.Now(), Tags: tags["subnet"].Clone(),
+		Created: c.Now(), Tags: tags,
 	}
 	if err := putSubnet(c.Tx, s); err != nil {
 		return nil, err
@@ -93,10 +90,7 @@ func (a *API) subnetZone(c *action.Call, in *gen.CreateSubnetRequest, others []*
 		if zone, err := a.cloud.ZoneName(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId)); err == nil {
 			return zone, nil
 		}
-		var here []string
-		for _, z := range a.cloud.Region(c.Region).Zones {
-			here = append(here, z.Name)
-		}
+		here := kit.Map(a.cloud.Region(c.Region).Zones, func(z resource.Zone) string { return z.Name })
 		return "", apierr.New("InvalidParameterValue", "Value (%s) for parameter availabilityZone is invalid. Subnets can currently only be created in the following availability zones: %s.",
 			apierr.Clip(ptr.Val(in.AvailabilityZone)+ptr.Val(in.AvailabilityZoneId)), strings.Join(here, ", "))
 	}
@@ -109,11 +103,11 @@ func (a *API) subnetZone(c *action.Call, in *gen.CreateSubnetRequest, others []*
 }
 
 func (a *API) deleteSubnet(c *action.Call, in *gen.DeleteSubnetRequest) (*gen.DeleteSubnetResult, error) {
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}
-	for range store.Interfaces.By(c, "subnet", s.ID) {
+	if store.Interfaces.Has(c, "subnet", s.ID) {
 		return nil, dependency("subnet", s.ID)
 	}
 	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
@@ -141,7 +135,7 @@ func (a *API) deleteSubnet(c *action.Call, in *gen.DeleteSubnetRequest) (*gen.De
 }
 
 func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttributeRequest) (*gen.ModifySubnetAttributeResult, error) {
-	s, err := GetSubnet(c, *in.SubnetId)
+	s, err := resource.Subnets.Require(c, *in.SubnetId)
 	if err != nil {
 		return nil, err
 	}

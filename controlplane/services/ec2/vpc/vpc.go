@@ -5,51 +5,35 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-var vpcListing = &resource.Listing[*model.VPC]{
-	Action: "DescribeVpcs",
-	Kind:   resource.VPCKind,
-	Rows:   resource.OwnedRows(store.VPCs),
-	Get:    resource.OwnedByID(store.VPCs),
-	ID:     func(v *model.VPC) string { return v.ID },
-	Limits: wire.PageLimits{Min: 5, Max: 1000},
-	Filters: wire.FilterTable[*model.VPC]{
-		Tags: func(v *model.VPC) map[string]string { return v.Tags },
-		Fields: map[string]func(*model.VPC) []string{
-			"cidr":                                  vpcCIDR,
-			"cidr-block":                            vpcCIDR,
-			"cidr-block-association.cidr-block":     vpcBlocks(func(b model.CIDRBlock) string { return b.CIDR.String() }),
-			"cidr-block-association.state":          resource.ConstantValue[*model.VPC]("associated"),
-			"cidr-block-association.association-id": vpcBlocks(func(b model.CIDRBlock) string { return b.ID }),
-			"dhcp-options-id":                       vpcDHCPOptions,
-			"dhcpOptionsId":                         vpcDHCPOptions,
-			"is-default":                            vpcDefault,
-			"isDefault":                             vpcDefault,
-			"owner-id":                              func(v *model.VPC) []string { return resource.StringValue(v.Account) },
-			"state":                                 resource.ConstantValue[*model.VPC]("available"),
-			"vpc-id":                                func(v *model.VPC) []string { return resource.StringValue(v.ID) },
+var vpcListing = resource.VPCs.Listing("DescribeVpcs", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[*model.VPC]{
+	"cidr":                                  vpcCIDR,
+	"cidr-block":                            vpcCIDR,
+	"cidr-block-association.cidr-block":     vpcBlocks(func(b model.CIDRBlock) string { return b.CIDR.String() }),
+	"cidr-block-association.state":          resource.ConstantValue[*model.VPC]("associated"),
+	"cidr-block-association.association-id": vpcBlocks(func(b model.CIDRBlock) string { return b.ID }),
+	"dhcp-options-id":                       vpcDHCPOptions,
+	"dhcpOptionsId":                         vpcDHCPOptions,
+	"is-default":                            vpcDefault,
+	"isDefault":                             vpcDefault,
+	"owner-id":                              func(v *model.VPC) []string { return resource.StringValue(v.Account) },
+	"state":                                 resource.ConstantValue[*model.VPC]("available"),
+	"vpc-id":                                func(v *model.VPC) []string { return resource.StringValue(v.ID) },
 
-			"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[*model.VPC],
-			"ipv6-cidr-block-association.ipv6-pool":       resource.NoValue[*model.VPC],
-			"ipv6-cidr-block-association.association-id":  resource.NoValue[*model.VPC],
-			"ipv6-cidr-block-association.state":           resource.NoValue[*model.VPC],
-		},
-	},
-}
+	"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[*model.VPC],
+	"ipv6-cidr-block-association.ipv6-pool":       resource.NoValue[*model.VPC],
+	"ipv6-cidr-block-association.association-id":  resource.NoValue[*model.VPC],
+	"ipv6-cidr-block-association.state":           resource.NoValue[*model.VPC],
+})
 
 func vpcCIDR(v *model.VPC) []string { return resource.PrefixValue(v.CIDR) }
 func vpcBlocks(of func(model.CIDRBlock) string) func(*model.VPC) []string {
-	return func(v *model.VPC) (out []string) {
-		for _, b := range blocksOf(v) {
-			out = append(out, of(b))
-		}
-		return out
-	}
+	return func(v *model.VPC) []string { return kit.Map(blocksOf(v), of) }
 }
 
 // blocksOf are all blocks of a VPC with their associations, the primary one first.
@@ -67,32 +51,26 @@ func vpcCIDRAssociation(v *model.VPC) string {
 }
 
 func (a *API) describeVpcs(c *action.Call, in *gen.DescribeVpcsRequest) (*gen.DescribeVpcsResult, error) {
-	rows, next, err := vpcListing.Page(c, resource.Selection{IDs: in.VpcIds, Filters: in.Filters, MaxResults: in.MaxResults, NextToken: in.NextToken})
-	if err != nil {
-		return nil, err
-	}
-	return &gen.DescribeVpcsResult{Vpcs: resource.Convert(rows, toVPC), NextToken: next}, nil
+	rows, next, err := vpcListing.Page(c, in.VpcIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVpcsResult{Vpcs: kit.Map(rows, toVPC), NextToken: next}, err
 }
 
 func toVPC(v *model.VPC) *gen.Vpc {
-	out := &gen.Vpc{
-		VpcId:           &v.ID,
-		OwnerId:         &v.Account,
-		CidrBlock:       new(v.CIDR.String()),
-		DhcpOptionsId:   &v.DHCPOptions,
-		InstanceTenancy: &v.Tenancy,
-		IsDefault:       &v.Default,
-		State:           new("available"),
-		Tags:            resource.ToTags(v.Tags),
+	return &gen.Vpc{
+		VpcId:                   &v.ID,
+		OwnerId:                 &v.Account,
+		CidrBlock:               new(v.CIDR.String()),
+		DhcpOptionsId:           &v.DHCPOptions,
+		InstanceTenancy:         &v.Tenancy,
+		IsDefault:               &v.Default,
+		State:                   new("available"),
+		Tags:                    resource.ToTags(v.Tags),
+		CidrBlockAssociationSet: kit.Map(blocksOf(v), func(b model.CIDRBlock) *gen.VpcCidrBlockAssociation { return toBlock(b, "associated") }),
 	}
-	for _, b := range blocksOf(v) {
-		out.CidrBlockAssociationSet = append(out.CidrBlockAssociationSet, toBlock(b, "associated"))
-	}
-	return out
 }
 
 func (a *API) describeVpcAttribute(c *action.Call, in *gen.DescribeVpcAttributeRequest) (*gen.DescribeVpcAttributeResult, error) {
-	v, err := getVPC(c, ptr.Val(in.VpcId))
+	v, err := resource.VPCs.Require(c, ptr.Val(in.VpcId))
 	if err != nil {
 		return nil, err
 	}

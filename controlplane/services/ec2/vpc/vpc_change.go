@@ -48,8 +48,7 @@ func checkCreateVpc(in *gen.CreateVpcRequest) error {
 	if _, err := parseVPCBlock(*in.CidrBlock); err != nil {
 		return err
 	}
-	_, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc")
-	return err
+	return resource.CheckTagSpecs(in.TagSpecifications, "vpc")
 }
 
 func noIPAM() error {
@@ -60,11 +59,7 @@ func (a *API) createVpc(c *action.Call, in *gen.CreateVpcRequest) (*gen.CreateVp
 	if err := checkCreateVpc(in); err != nil {
 		return nil, err
 	}
-	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "vpc")
-	if err != nil {
-		return nil, err
-	}
-	if err := a.cloud.CheckQuota(c, quotaVPCs, resource.Count(resource.OwnedRows(store.VPCs)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaVPCs, resource.VPCs.Count(c), 1); err != nil {
 		return nil, err
 	}
 	block, err := parseVPCBlock(*in.CidrBlock)
@@ -72,7 +67,8 @@ func (a *API) createVpc(c *action.Call, in *gen.CreateVpcRequest) (*gen.CreateVp
 		return nil, err
 	}
 	n := accountNetwork{tx: c.Tx, owner: c.Owner()}
-	if err := n.makeVPC(block, ptr.Or(in.InstanceTenancy, resource.TenancyDefault), tags["vpc"]); err != nil {
+	tags := resource.NewTags(in.TagSpecifications, "vpc")
+	if err := n.makeVPC(block, ptr.Or(in.InstanceTenancy, resource.TenancyDefault), tags); err != nil {
 		return nil, err
 	}
 	for _, step := range []func() error{n.makeMainTable, n.makeGroup, n.makeACL} {
@@ -90,16 +86,8 @@ func dependency(noun, id string) error {
 
 // vpcInUse reports whether a VPC has anything that is not its own from the start.
 func vpcInUse(r store.Reader, v *model.VPC) bool {
-	for range store.Subnets.By(r, "vpc", v.ID) {
-		return true
-	}
-	for range store.Interfaces.By(r, "vpc", v.ID) {
-		return true
-	}
-	for range store.InternetGateways.By(r, "vpc", v.ID) {
-		return true
-	}
-	for range store.EgressOnlyGateways.By(r, "vpc", v.ID) {
+	if store.Subnets.Has(r, "vpc", v.ID) || store.Interfaces.Has(r, "vpc", v.ID) ||
+		store.InternetGateways.Has(r, "vpc", v.ID) || store.EgressOnlyGateways.Has(r, "vpc", v.ID) {
 		return true
 	}
 	return resource.Count(store.RouteTables.By(r, "vpc", v.ID), func(t *model.RouteTable) bool { return !t.Main })+
@@ -115,7 +103,7 @@ func natLives(n *model.NATGateway) bool {
 }
 
 func (a *API) deleteVpc(c *action.Call, in *gen.DeleteVpcRequest) (*gen.DeleteVpcResult, error) {
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -148,7 +136,7 @@ func (a *API) deleteVpc(c *action.Call, in *gen.DeleteVpcRequest) (*gen.DeleteVp
 }
 
 func (a *API) modifyVpcAttribute(c *action.Call, in *gen.ModifyVpcAttributeRequest) (*gen.ModifyVpcAttributeResult, error) {
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +162,7 @@ func (a *API) modifyVpcAttribute(c *action.Call, in *gen.ModifyVpcAttributeReque
 }
 
 func (a *API) modifyVpcTenancy(c *action.Call, in *gen.ModifyVpcTenancyRequest) (*gen.ModifyVpcTenancyResult, error) {
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -195,7 +183,7 @@ func (a *API) associateVpcCidrBlock(c *action.Call, in *gen.AssociateVpcCidrBloc
 	case in.CidrBlock == nil:
 		return nil, resource.MissingParameter("cidrBlock")
 	}
-	v, err := getVPC(c, *in.VpcId)
+	v, err := resource.VPCs.Require(c, *in.VpcId)
 	if err != nil {
 		return nil, err
 	}
@@ -272,10 +260,10 @@ func (a *API) createDefaultVpc(c *action.Call, _ *gen.CreateDefaultVpcRequest) (
 	if v := FindDefaultVPC(c, c.Account, c.Region); v != nil {
 		return nil, apierr.New("DefaultVpcAlreadyExists", "A Default VPC already exists for this account in this region.")
 	}
-	if err := a.cloud.CheckQuota(c, quotaVPCs, resource.Count(resource.OwnedRows(store.VPCs)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaVPCs, resource.VPCs.Count(c), 1); err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaGateways, resource.Count(resource.OwnedRows(store.InternetGateways)(c), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaGateways, resource.InternetGateways.Count(c), 1); err != nil {
 		return nil, err
 	}
 	n := accountNetwork{tx: c.Tx, owner: c.Owner()}

@@ -64,13 +64,13 @@ func (cl *Cloud) CheckQuota(c *action.Call, q quota.Quota, have, more int) error
 	return nil
 }
 
-// CheckRegionQuota returns the quota's error if the region has no room for one more resource. Counting the account's
-// resources in all regions is cheap, so here is only called if that count reaches the limit.
-func (cl *Cloud) CheckRegionQuota(c *action.Call, q quota.Quota, everywhere int, here func() int) error {
-	if err := cl.CheckQuota(c, q, everywhere, 1); err == nil || len(cl.Regions) < 2 {
+// CheckRegionQuota returns the quota's error if the region has no room for one more resource of a type. Counting the
+// account's resources in all regions is cheap, so it only counts those in the region if that count reaches the limit.
+func CheckRegionQuota[T any, P OwnedRow[T]](c *action.Call, cl *Cloud, q quota.Quota, of Type[T, P]) error {
+	if err := cl.CheckQuota(c, q, of.Table.Count(c, "account", c.Account), 1); err == nil || len(cl.Regions) < 2 {
 		return err
 	}
-	return cl.CheckQuota(c, q, here(), 1)
+	return cl.CheckQuota(c, q, of.Count(c), 1)
 }
 
 // Count returns the number of rows that meet a condition. A nil condition counts all rows.

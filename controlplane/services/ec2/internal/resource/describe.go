@@ -24,28 +24,20 @@ type Listing[R any] struct {
 	ID            func(R) string
 	Filters       wire.FilterTable[R]
 	Limits        wire.PageLimits
-	IgnoreMissing bool // ids that do not exist are not an error
-}
-
-// Selection holds the members of a request that select rows.
-type Selection struct {
-	IDs        []string
-	Filters    []*gen.Filter
-	MaxResults *int64
-	NextToken  *string
+	ignoreMissing bool // ids that do not exist are not an error
 }
 
 // Page returns the rows that a request selects, and the token of the next page. Each id in the request must exist.
-func (l *Listing[R]) Page(c *action.Call, s Selection) (rows []R, next *string, err error) {
-	match, err := l.Filters.Compile(s.Filters)
+func (l *Listing[R]) Page(c *action.Call, ids []string, filters []*gen.Filter, size *int64, token *string) (rows []R, next *string, err error) {
+	match, err := l.Filters.Compile(filters)
 	if err != nil {
 		return nil, nil, err
 	}
-	p, err := l.Limits.Page(store.Key(l.Action, c.Account, c.Region), len(s.IDs), s.MaxResults, s.NextToken)
+	p, err := l.Limits.Page(store.Key(l.Action, c.Account, c.Region), len(ids), size, token)
 	if err != nil {
 		return nil, nil, err
 	}
-	if len(s.IDs) == 0 {
+	if len(ids) == 0 {
 		all := l.Rows
 		if l.From != nil {
 			all = func(c *action.Call) iter.Seq[R] { return l.From(c, p.After()) }
@@ -53,7 +45,7 @@ func (l *Listing[R]) Page(c *action.Call, s Selection) (rows []R, next *string, 
 		rows, next = wire.Take(p, all(c), l.ID, match)
 		return rows, next, nil
 	}
-	named, err := l.ByIDs(c, s.IDs)
+	named, err := l.ByIDs(c, ids)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -76,20 +68,65 @@ func (l *Listing[R]) ByIDs(c *action.Call, wanted []string) ([]R, error) {
 			missing = append(missing, id)
 		}
 	}
-	if missing != nil && !l.IgnoreMissing {
+	if missing != nil && !l.ignoreMissing {
 		return nil, l.Kind.NotFound(missing...)
 	}
 	return rows, nil
 }
 
-// Convert converts rows to the items of a response. The result is never nil, because clients expect an empty list to be
-// encoded as an empty element.
-func Convert[R, T any](rows []R, to func(R) *T) []*T {
-	out := make([]*T, 0, len(rows))
-	for _, r := range rows {
-		out = append(out, to(r))
+// One returns the row with the given id, or EC2's error.
+func (l *Listing[R]) One(c *action.Call, id string) (row R, err error) {
+	rows, err := l.ByIDs(c, []string{id})
+	if err != nil {
+		return row, err
 	}
-	return out
+	return rows[0], nil
+}
+
+// Where returns a listing that skips the rows that do not meet a condition, unless a request names them by id.
+func (l Listing[R]) Where(keep func(R) bool) *Listing[R] {
+	rows, from := l.Rows, l.From
+	l.Rows = func(c *action.Call) iter.Seq[R] { return Where(rows(c), keep) }
+	if from != nil {
+		l.From = func(c *action.Call, id string) iter.Seq[R] { return Where(from(c, id), keep) }
+	}
+	return &l
+}
+
+// Only is like Where, but the other rows do not exist for a request that names them either.
+func (l Listing[R]) Only(keep func(R) bool) *Listing[R] {
+	get := l.Get
+	l.Get = func(c *action.Call, id string) (R, bool) {
+		row, ok := get(c, id)
+		return row, ok && keep(row)
+	}
+	return l.Where(keep)
+}
+
+// WithoutTagFilters returns a listing that refuses the tag filters.
+func (l Listing[R]) WithoutTagFilters() *Listing[R] {
+	l.Filters.Tags = nil
+	return &l
+}
+
+// IgnoringMissing returns a listing in which an id that does not exist is not an error.
+func (l Listing[R]) IgnoringMissing() *Listing[R] {
+	l.ignoreMissing = true
+	return &l
+}
+
+// Where yields the rows that meet a condition.
+func Where[R any](rows iter.Seq[R], keep func(R) bool) iter.Seq[R] {
+	return func(yield func(R) bool) {
+		rows(func(row R) bool { return !keep(row) || yield(row) })
+	}
+}
+
+// MapSeq yields converted rows.
+func MapSeq[R, T any](rows iter.Seq[R], convert func(R) T) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		rows(func(row R) bool { return yield(convert(row)) })
+	}
 }
 
 // OwnedRow is a pointer to a row that belongs to an account and a region.
@@ -100,15 +137,7 @@ type OwnedRow[T any] interface {
 
 // OwnedRows returns a function that lists the caller's rows of a table.
 func OwnedRows[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call) iter.Seq[P] {
-	return func(c *action.Call) iter.Seq[P] {
-		return func(yield func(P) bool) {
-			for row := range t.By(c, "account", c.Account) {
-				if p := P(row); p.OwnedBy(c.Account, c.Region) && !yield(p) {
-					return
-				}
-			}
-		}
-	}
+	return func(c *action.Call) iter.Seq[P] { return OwnedRowsFrom[T, P](t)(c, "") }
 }
 
 // OwnedRowsFrom is like OwnedRows, but starts at an id. Use it for tables that can be large.
@@ -138,29 +167,6 @@ type RowWithReader[P any] struct {
 	Reader store.Reader
 }
 
-// RowsWithReader is like OwnedRows, for filters that read other tables.
-func RowsWithReader[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call) iter.Seq[RowWithReader[P]] {
-	rows := OwnedRows[T, P](t)
-	return func(c *action.Call) iter.Seq[RowWithReader[P]] {
-		return func(yield func(RowWithReader[P]) bool) {
-			for p := range rows(c) {
-				if !yield(RowWithReader[P]{p, c}) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// RowWithReaderByID is like OwnedByID, for filters that read other tables.
-func RowWithReaderByID[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call, string) (RowWithReader[P], bool) {
-	get := OwnedByID[T, P](t)
-	return func(c *action.Call, id string) (RowWithReader[P], bool) {
-		p, ok := get(c, id)
-		return RowWithReader[P]{p, c}, ok
-	}
-}
-
 // NoValue is the filter field for a feature that Mica does not have. It matches nothing.
 func NoValue[R any](R) []string { return nil }
 
@@ -168,6 +174,26 @@ func NoValue[R any](R) []string { return nil }
 func ConstantValue[R any](v string) func(R) []string {
 	one := []string{v}
 	return func(R) []string { return one }
+}
+
+// When returns a filter field that only has values for the rows that meet a condition.
+func When[R any](has func(R) bool, field func(R) []string) func(R) []string {
+	return func(row R) []string {
+		if !has(row) {
+			return nil
+		}
+		return field(row)
+	}
+}
+
+// Each returns a filter field with the values of all parts of a row, such as the entries of a network ACL.
+func Each[R, E any](parts func(R) []E, field func(E) []string) func(R) []string {
+	return func(row R) (out []string) {
+		for _, part := range parts(row) {
+			out = append(out, field(part)...)
+		}
+		return out
+	}
 }
 
 // StringValue returns the filter value of a string. An empty string has no value.

@@ -12,7 +12,6 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -27,33 +26,33 @@ type Taggable struct {
 	Put          func(c *action.Call, id string, t model.Tags) error
 }
 
-// TaggedTable returns the Taggable of a table. The function at returns the address of a row's tags.
-func TaggedTable[T any, P OwnedRow[T]](resourceType string, kind IDKind, t *store.Table[T], id func(*T) string, at func(*T) *model.Tags) Taggable {
-	rows, get := OwnedRows[T, P](t), OwnedByID[T, P](t)
+// Taggable returns the functions that read and write the type's tags. It skips rows with the id of another type,
+// because the three types of image tasks share a table.
+func (r Type[T, P]) Taggable() Taggable {
 	return Taggable{
-		Kind:         kind,
-		ResourceType: resourceType,
-		Table:        t,
+		Kind:         r.Kind,
+		ResourceType: r.Name,
+		Table:        r.Table,
 		All: func(c *action.Call) iter.Seq2[string, model.Tags] {
 			return func(yield func(string, model.Tags) bool) {
-				for p := range rows(c) {
-					if !yield(id((*T)(p)), *at((*T)(p))) {
+				for row := range OwnedRows[T, P](r.Table)(c) {
+					if id := r.ID(row); strings.HasPrefix(id, r.Kind.Prefix) && !yield(id, *r.tagsOf(row)) {
 						return
 					}
 				}
 			}
 		},
 		Get: func(c *action.Call, id string) (model.Tags, bool) {
-			p, ok := get(c, id)
+			row, ok := OwnedByID[T, P](r.Table)(c, id)
 			if !ok {
 				return nil, false
 			}
-			return *at((*T)(p)), true
+			return *r.tagsOf(row), true
 		},
 		Put: func(c *action.Call, id string, tags model.Tags) error {
-			row := *t.Get(c, id)
-			*at(&row) = tags
-			return t.Put(c.Tx, &row)
+			row := *r.Table.Get(c, id)
+			*r.tagsOf(&row) = tags
+			return r.Table.Put(c.Tx, &row)
 		},
 	}
 }
@@ -127,13 +126,28 @@ func ParseTagSpecs(specs []*gen.TagSpecification, allowed ...string) (map[string
 		if len(s.Tags) > kit.MaxTags {
 			return nil, apierr.New("TagLimitExceeded", "The maximum number of Tags for a resource is %d; the request has %d.", kit.MaxTags, len(s.Tags))
 		}
-		tags := model.Tags{}
-		for _, t := range s.Tags {
-			tags[*t.Key] = ptr.Val(t.Value)
-		}
-		out[*s.ResourceType] = tags
+		out[*s.ResourceType] = NewTags([]*gen.TagSpecification{s}, *s.ResourceType)
 	}
 	return out, nil
+}
+
+// CheckTagSpecs returns the error of ParseTagSpecs.
+func CheckTagSpecs(specs []*gen.TagSpecification, allowed ...string) error {
+	_, err := ParseTagSpecs(specs, allowed...)
+	return err
+}
+
+// NewTags returns a new map with the tags for one resource type. The specifications must have passed CheckTagSpecs.
+func NewTags(specs []*gen.TagSpecification, resourceType string) model.Tags {
+	tags := model.Tags{}
+	for _, s := range specs {
+		if *s.ResourceType == resourceType {
+			for _, t := range s.Tags {
+				tags[*t.Key] = ptr.Val(t.Value)
+			}
+		}
+	}
+	return tags
 }
 
 // TagsOrEmpty is like ToTags, for responses in which EC2 also shows an empty tag set.

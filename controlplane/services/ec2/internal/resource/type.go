@@ -3,36 +3,106 @@
 package resource
 
 import (
+	"iter"
+	"reflect"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+)
+
+// The resource types that have a table to themselves.
+var (
+	CIDRReservations     = NewType("subnet-cidr-reservation", CIDRReservationKind, store.CIDRReservations)
+	CapacityReservations = NewType("capacity-reservation", CapacityReservationKind, store.CapacityReservations)
+	ConnectEndpoints     = NewType("instance-connect-endpoint", ConnectEndpointKind, store.ConnectEndpoints)
+	DHCPOptions          = NewType("dhcp-options", DHCPOptionsKind, store.DHCPOptions)
+	DedicatedHosts       = NewType("dedicated-host", DedicatedHostKind, store.DedicatedHosts)
+	EgressOnlyGateways   = NewType("egress-only-internet-gateway", EgressOnlyKind, store.EgressOnlyGateways)
+	ElasticIPs           = NewType("elastic-ip", AddressKind, store.ElasticIPs)
+	Fleets               = NewType("fleet", FleetKind, store.Fleets)
+	FlowLogs             = NewType("vpc-flow-log", FlowLogKind, store.FlowLogs)
+	Images               = NewType("image", ImageKind, store.Images)
+	InsightsAnalyses     = NewType("network-insights-analysis", InsightsAnalysisKind, store.InsightsAnalyses)
+	InsightsPaths        = NewType("network-insights-path", InsightsPathKind, store.InsightsPaths)
+	Instances            = NewType("instance", InstanceKind, store.Instances)
+	Interfaces           = NewType("network-interface", InterfaceKind, store.Interfaces)
+	InternetGateways     = NewType("internet-gateway", InternetGatewayKind, store.InternetGateways)
+	KeyPairs             = NewType("key-pair", KeyPairKind, store.KeyPairs)
+	LaunchTemplates      = NewType("launch-template", LaunchTemplateKind, store.LaunchTemplates)
+	NATGateways          = NewType("natgateway", NATGatewayKind, store.NATGateways)
+	NetworkACLs          = NewType("network-acl", NetworkACLKind, store.NetworkACLs)
+	Peerings             = NewType("vpc-peering-connection", PeeringKind, store.Peerings)
+	PlacementGroups      = NewType("placement-group", PlacementGroupKind, store.PlacementGroups)
+	PrefixLists          = NewType("prefix-list", PrefixListKind, store.PrefixLists)
+	RootTasks            = NewType("replace-root-volume-task", RootTaskKind, store.RootTasks)
+	RouteTables          = NewType("route-table", RouteTableKind, store.RouteTables)
+	SecurityGroups       = NewType("security-group", SecurityGroupKind, store.SecurityGroups)
+	SecurityRules        = NewType("security-group-rule", SecurityRuleKind, store.SecurityRules)
+	Snapshots            = NewType("snapshot", SnapshotKind, store.Snapshots)
+	SpotFleets           = NewType("spot-fleet-request", SpotFleetKind, store.SpotFleets)
+	SpotRequests         = NewType("spot-instances-request", SpotRequestKind, store.SpotRequests)
+	Subnets              = NewType("subnet", SubnetKind, store.Subnets)
+	VPCs                 = NewType("vpc", VPCKind, store.VPCs)
+	Volumes              = NewType("volume", VolumeKind, store.Volumes)
 )
 
 // Type describes a resource type that users name by id. It has everything that lookups, listings and tags need.
 type Type[T any, P OwnedRow[T]] struct {
-	Name  string // as tags' ResourceType
+	Name  string // in ARNs and tag specifications
 	Kind  IDKind
 	Table *store.Table[T]
-	ID    func(*T) string
-	Tags  func(*T) *model.Tags
+
+	id, tags int // the indexes of these fields in T
+}
+
+// NewType describes a type whose rows have the fields ID and Tags. It panics if a field is missing.
+func NewType[T any, P OwnedRow[T]](name string, kind IDKind, table *store.Table[T]) Type[T, P] {
+	id, _ := reflect.TypeFor[T]().FieldByName("ID")
+	tags, _ := reflect.TypeFor[T]().FieldByName("Tags")
+	return Type[T, P]{Name: name, Kind: kind, Table: table, id: id.Index[0], tags: tags.Index[0]}
+}
+
+// ID returns the id of a row.
+func (r Type[T, P]) ID(row P) string { return reflect.ValueOf(row).Elem().Field(r.id).String() }
+
+func (r Type[T, P]) tagsOf(row P) *model.Tags {
+	return reflect.ValueOf(row).Elem().Field(r.tags).Addr().Interface().(*model.Tags)
 }
 
 // Require returns the caller's row with the given id, or EC2's error.
-func (r Type[T, P]) Require(c *action.Call, id *string) (P, error) {
-	return Require[T, P](c, r.Kind, r.Table, ptr.Val(id))
+func (r Type[T, P]) Require(c *action.Call, id string) (P, error) {
+	return Require[T, P](c, r.Kind, r.Table, id)
 }
 
-// Listing returns the listing of the caller's rows for a Describe action.
-func (r Type[T, P]) Listing(action string, filters wire.FilterTable[P], limits wire.PageLimits) *Listing[P] {
+// Count returns the number of the caller's rows in the region.
+func (r Type[T, P]) Count(c *action.Call) int { return Count(OwnedRows[T, P](r.Table)(c), nil) }
+
+// Fields has the values of a row by filter name.
+type Fields[R any] = map[string]func(R) []string
+
+// Listing returns the listing of the caller's rows for a Describe action. It also has the tag filters.
+func (r Type[T, P]) Listing(action string, limits wire.PageLimits, fields Fields[P]) *Listing[P] {
 	return &Listing[P]{
-		Action: action, Kind: r.Kind, Rows: OwnedRows[T, P](r.Table), From: OwnedRowsFrom[T, P](r.Table), Get: OwnedByID[T, P](r.Table),
-		ID: func(p P) string { return r.ID(p) }, Filters: filters, Limits: limits,
+		Action: action, Kind: r.Kind, ID: r.ID, Limits: limits,
+		Rows: OwnedRows[T, P](r.Table), From: OwnedRowsFrom[T, P](r.Table), Get: OwnedByID[T, P](r.Table),
+		Filters: wire.FilterTable[P]{Fields: fields, Tags: func(row P) map[string]string { return *r.tagsOf(row) }},
 	}
 }
 
-// Taggable returns the functions that read and write the type's tags.
-func (r Type[T, P]) Taggable() Taggable {
-	return TaggedTable[T, P](r.Name, r.Kind, r.Table, r.ID, r.Tags)
+// ListingWithReader is like Listing, for filters that read other tables.
+func (r Type[T, P]) ListingWithReader(name string, limits wire.PageLimits, fields Fields[RowWithReader[P]]) *Listing[RowWithReader[P]] {
+	type row = RowWithReader[P]
+	return &Listing[row]{
+		Action: name, Kind: r.Kind, ID: func(x row) string { return r.ID(x.Row) }, Limits: limits,
+		Rows: func(c *action.Call) iter.Seq[row] {
+			return MapSeq(OwnedRows[T, P](r.Table)(c), func(p P) row { return row{p, c} })
+		},
+		Get: func(c *action.Call, id string) (row, bool) {
+			p, ok := OwnedByID[T, P](r.Table)(c, id)
+			return row{p, c}, ok
+		},
+		Filters: wire.FilterTable[row]{Fields: fields, Tags: func(x row) map[string]string { return *r.tagsOf(x.Row) }},
+	}
 }

@@ -3,6 +3,7 @@ package resource
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -37,3 +38,19 @@ const (
 	TenancyDedicated = "dedicated"
 	TenancyHost      = "host"
 )
+
+// Parses turns a function that parses a request into a check for wire.Check.
+func Parses[In, Out any](parse func(*In) (Out, error)) func(*In) error {
+	return func(in *In) error {
+		_, err := parse(in)
+		return err
+	}
+}
+
+// NonZeroTime returns a time for a response, which omits it if it is zero.
+func NonZeroTime(t time.Time) *time.Time {
+	if t.IsZero() {
+		return nil
+	}
+	return &t
+}
