@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
-	"slices"
 	"strings"
 	"time"
 
@@ -40,19 +39,24 @@ func (r *accessOf) changeKeys(in wire.Input) {
 			lockKeys(lock, r.Now(), res.Keys)
 		}
 	case *gen.EnableFastSnapshotRestoresRequest:
-		r.forEachValue("AvailabilityZone", r.knownZones(in.AvailabilityZones))
+		r.forEachValue("AvailabilityZone", r.knownZones(in.AvailabilityZones, in.AvailabilityZoneIds))
 	case *gen.DisableFastSnapshotRestoresRequest:
-		r.forEachValue("AvailabilityZone", r.knownZones(in.AvailabilityZones))
+		r.forEachValue("AvailabilityZone", r.knownZones(in.AvailabilityZones, in.AvailabilityZoneIds))
 	}
 	if strings.HasPrefix(r.name, "Modify") || strings.HasPrefix(r.name, "Reset") {
 		r.attributeKeys(r.in)
 	}
 }
 
-// knownZones drops the names that are not zones of the region, which bounds the number of resources.
-func (r *accessOf) knownZones(names []string) []string {
-	zones := r.api.zonesOf(r.Region)
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(zones, name) })
+// knownZones returns the names of the zones that a request identifies by name or by id. It drops the unknown zones,
+// which bounds the number of resources.
+func (r *accessOf) knownZones(names, zoneIDs []string) (known []string) {
+	for _, z := range namedZones(names, zoneIDs) {
+		if name, err := r.api.cloud.ZoneName(r.Call, z.Name, z.ID); err == nil {
+			known = append(known, name)
+		}
+	}
+	return known
 }
 
 // attributeOf maps a request member to the attribute that it changes, where the names differ. An empty name means that

@@ -55,10 +55,8 @@ func checkCreateCapacity(in *gen.CreateCapacityReservationRequest) error {
 		return badCount(*in.InstanceCount)
 	case *in.InstancePlatform != linux:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: the platform %s.", *in.InstancePlatform)
-	case in.AvailabilityZone == nil && in.AvailabilityZoneId == nil:
-		return resource.MissingParameter("AvailabilityZone")
-	case in.AvailabilityZone != nil && in.AvailabilityZoneId != nil:
-		return apierr.New("InvalidParameterCombination", "Specify either an Availability Zone or an Availability Zone ID, not both.")
+	case (in.AvailabilityZone == nil) == (in.AvailabilityZoneId == nil):
+		return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
 	case in.OutpostArn != nil || in.PlacementGroupArn != nil || ptr.Val(in.EphemeralStorage):
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts, placement groups and ephemeral storage of Capacity Reservations.")
 	}

@@ -66,8 +66,8 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 	if err != nil {
 		return nil, err
 	}
-	if in.Placement = new(ptr.Val(in.Placement)); cmp.Or(o.AvailabilityZone, o.SubnetId) != nil {
-		in.Placement.AvailabilityZone = o.AvailabilityZone
+	if in.Placement = new(ptr.Val(in.Placement)); cmp.Or(o.AvailabilityZone, o.AvailabilityZoneId, o.SubnetId) != nil {
+		in.Placement.AvailabilityZone, in.Placement.AvailabilityZoneId = o.AvailabilityZone, o.AvailabilityZoneId
 	}
 	in.SubnetId = o.SubnetId
 	for _, n := range in.NetworkInterfaces {

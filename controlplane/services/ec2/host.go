@@ -48,7 +48,7 @@ func checkAllocateHosts(in *gen.AllocateHostsRequest) error {
 	case in.OutpostArn != nil || len(in.AssetIds) > 0:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts.")
 	}
-	return nil
+	return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
 }
 
 // hostConfiguration is what a Dedicated Host of a type or family must have room for.
@@ -81,7 +81,8 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
-	if _, err := a.cloud.ZoneName(c, *in.AvailabilityZone, ""); err != nil {
+	zone, err := a.cloud.ZoneName(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
+	if err != nil {
 		return nil, err
 	}
 	n := int(ptr.Or(in.Quantity, 1))
@@ -89,7 +90,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		return nil, err
 	}
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), scheduler.Request{
-		Account: c.Account, Zones: []string{*in.AvailabilityZone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
+		Account: c.Account, Zones: []string{zone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: scheduler.Whole,
 	})
 	if len(place.Assignments) == 0 {

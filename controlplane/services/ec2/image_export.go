@@ -81,7 +81,8 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 
 func (a *API) describeExportImageTasks(c *action.Call, in *gen.DescribeExportImageTasksRequest) (*gen.DescribeExportImageTasksResult, error) {
 	rows, next, err := exportImageTasks.Page(c, in.ExportImageTaskIds, in.Filters, in.MaxResults, in.NextToken)
-	return &gen.DescribeExportImageTasksResult{ExportImageTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }), NextToken: next}, err
+	to := func(t *model.ImageTask) *gen.ExportImageTask { return toExportImageTask(c, t) }
+	return &gen.DescribeExportImageTasksResult{ExportImageTasks: kit.Map(rows, to), NextToken: next}, err
 }
 
 func toExportImageTask(r store.Reader, t *model.ImageTask) *gen.ExportImageTask {

@@ -95,7 +95,9 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "import-snapshot-task")
-	t := &model.ImageTask{ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags, State: model.TaskActive}
+	t := &model.ImageTask{
+		ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags, State: model.TaskActive,
+	}
 	from, shown, err := a.disk(c, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
 	if err != nil {
 		return nil, err
@@ -243,12 +245,14 @@ func givenDisk(c *action.Call, id string) (model.TaskDisk, error) {
 
 func (a *API) describeImportImageTasks(c *action.Call, in *gen.DescribeImportImageTasksRequest) (*gen.DescribeImportImageTasksResult, error) {
 	rows, next, err := importImageTasks.Page(c, in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken)
-	return &gen.DescribeImportImageTasksResult{ImportImageTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }), NextToken: next}, err
+	to := func(t *model.ImageTask) *gen.ImportImageTask { return toImportImageTask(c, t) }
+	return &gen.DescribeImportImageTasksResult{ImportImageTasks: kit.Map(rows, to), NextToken: next}, err
 }
 
 func (a *API) describeImportSnapshotTasks(c *action.Call, in *gen.DescribeImportSnapshotTasksRequest) (*gen.DescribeImportSnapshotTasksResult, error) {
 	rows, next, err := importSnapshotTasks.Page(c, in.ImportTaskIds, in.Filters, in.MaxResults, in.NextToken)
-	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: kit.Map(rows, func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }), NextToken: next}, err
+	to := func(t *model.ImageTask) *gen.ImportSnapshotTask { return toImportSnapshotTask(c, t) }
+	return &gen.DescribeImportSnapshotTasksResult{ImportSnapshotTasks: kit.Map(rows, to), NextToken: next}, err
 }
 
 func toUserBucket(d model.TaskDisk) *gen.UserBucketDetails {
@@ -272,7 +276,8 @@ func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapsho
 	progress, message := taskProgress(r, t)
 	id, s := shownSnapshot(r, d)
 	out := &gen.SnapshotTaskDetail{
-		Description: &d.Description, DiskImageSize: ptr.NonZero(float64(d.Bytes)), Encrypted: new(s != nil && s.KMSKey != ""), Format: ptr.NonZero(d.Format), Progress: progress, SnapshotId: id,
+		Description: &d.Description, DiskImageSize: ptr.NonZero(float64(d.Bytes)), Encrypted: new(s != nil && s.KMSKey != ""),
+		Format: ptr.NonZero(d.Format), Progress: progress, SnapshotId: id,
 		Status: new(taskStatus(t)), StatusMessage: message, Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 	}
 	if s != nil {
@@ -290,7 +295,8 @@ func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask 
 	for _, d := range t.Disks {
 		id, s := shownSnapshot(r, d)
 		x := &gen.SnapshotDetail{
-			Description: ptr.NonZero(d.Description), DeviceName: &d.Device, DiskImageSize: ptr.NonZero(float64(d.Bytes)), Format: ptr.NonZero(d.Format), SnapshotId: id,
+			Description: ptr.NonZero(d.Description), DeviceName: &d.Device, DiskImageSize: ptr.NonZero(float64(d.Bytes)),
+			Format: ptr.NonZero(d.Format), SnapshotId: id,
 			Status: new(taskStatus(t)), Url: ptr.NonZero(d.URL), UserBucket: toUserBucket(d),
 		}
 		if id != nil {

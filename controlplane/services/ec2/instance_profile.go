@@ -135,9 +135,10 @@ var profileListing = &resource.Listing[*instanceRow]{
 
 func describeProfiles(c *action.Call, in *gen.DescribeIamInstanceProfileAssociationsRequest) (*gen.DescribeIamInstanceProfileAssociationsResult, error) {
 	rows, next, err := profileListing.Page(c, in.AssociationIds, in.Filters, in.MaxResults, in.NextToken)
-	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: kit.Map(rows, func(i *instanceRow) *gen.IamInstanceProfileAssociation {
+	to := func(i *instanceRow) *gen.IamInstanceProfileAssociation {
 		return toProfileAssociation(i.Instance, gen.IamInstanceProfileAssociationStateAssociated)
-	})}, err
+	}
+	return &gen.DescribeIamInstanceProfileAssociationsResult{NextToken: next, IamInstanceProfileAssociations: kit.Map(rows, to)}, err
 }
 
 func toProfileAssociation(i *model.Instance, state string) *gen.IamInstanceProfileAssociation {

@@ -19,6 +19,12 @@ import (
 func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "StartInstances", Mutates: true, Resource: "instance"}, a.startInstances)
 	wire.Handle(r, wire.Spec{Name: "StopInstances", Mutates: true, Resource: "instance"}, a.stopInstances)
+	wire.Check(r, "StopInstances", func(in *gen.StopInstancesRequest) error {
+		if ptr.Val(in.Hibernate) && ptr.Val(in.SkipOsShutdown) {
+			return apierr.New("InvalidParameterCombination", "The parameter SkipOsShutdown cannot be used with the parameter Hibernate.")
+		}
+		return nil
+	})
 	wire.Handle(r, wire.Spec{Name: "RebootInstances", Mutates: true, Resource: "instance"}, a.rebootInstances)
 	wire.Handle(r, wire.Spec{Name: "TerminateInstances", Mutates: true, Resource: "instance"}, a.terminateInstances)
 	wire.Check(r, "TerminateInstances", func(in *gen.TerminateInstancesRequest) error {
@@ -201,7 +207,8 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 		if ptr.Val(in.Hibernate) && !ptr.Val(in.Force) && i.Effective() == model.WantRunning {
 			return lifecycle.Hibernate(c.Tx, i)
 		}
-		return lifecycle.Stop(c.Tx, i, ptr.Val(in.Force))
+		// A hibernated instance has no operating system to shut down. Only Force discards its memory.
+		return lifecycle.Stop(c.Tx, i, ptr.Val(in.Force) || ptr.Val(in.SkipOsShutdown) && !i.Hibernated())
 	})
 	return &gen.StopInstancesResult{StoppingInstances: changes}, err
 }
@@ -213,8 +220,14 @@ func (a *API) terminateInstances(c *action.Call, in *gen.TerminateInstancesReque
 		}
 		return nil
 	}
-	changes, err := changeStates(c, in.InstanceIds, check, func(i *model.Instance, _ model.State) error {
-		return lifecycle.Terminate(c.Tx, i, false)
+	force := ptr.Val(in.Force) || ptr.Val(in.SkipOsShutdown)
+	changes, err := changeStates(c, in.InstanceIds, check, func(i *model.Instance, s model.State) error {
+		if force && s == model.StateShuttingDown && i.Effective() == model.WantTerminated { // stop waiting for the guest
+			next := *i
+			next.ForceStop = true
+			return store.Instances.Put(c.Tx, &next)
+		}
+		return lifecycle.Terminate(c.Tx, i, force)
 	})
 	return &gen.TerminateInstancesResult{TerminatingInstances: changes}, err
 }

@@ -101,7 +101,8 @@ func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFrom
 	rows, next := wire.Take(p, slices.Values(a.deps.Types.All()), func(t *InstanceType) string { return t.Name }, func(t *InstanceType) bool {
 		return slices.Contains(in.ArchitectureTypes, t.Arch) && slices.Contains(in.VirtualizationTypes, "hvm") && t.meets(in.InstanceRequirements)
 	})
-	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: kit.Map(rows, func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
+	to := func(t *InstanceType) *gen.InstanceTypeInfoFromInstanceRequirements {
 		return &gen.InstanceTypeInfoFromInstanceRequirements{InstanceType: &t.Name}
-	})}, nil
+	}
+	return &gen.GetInstanceTypesFromInstanceRequirementsResult{NextToken: next, InstanceTypes: kit.Map(rows, to)}, nil
 }

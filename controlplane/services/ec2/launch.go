@@ -24,15 +24,18 @@ func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no IPv6"}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
-	wire.TokenScope(r, "RunInstances", zoneOfLaunch)
+	wire.TokenScope(r, "RunInstances", a.zoneOfLaunch)
 	wire.DryRun(r, "RunInstances", a.tryRun)
 }
 
 // zoneOfLaunch is the zone that a request names, itself or by a subnet. A client token counts
 // once in each (EC2 developer guide, "RunInstances idempotency").
-func zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
+func (a *API) zoneOfLaunch(c *action.Call, in *gen.RunInstancesRequest) string {
 	if in.Placement != nil && in.Placement.AvailabilityZone != nil {
 		return *in.Placement.AvailabilityZone
+	}
+	if zone, _ := a.placementZone(c, in.Placement); zone != "" { // the handler reports the error
+		return zone
 	}
 	subnet := in.SubnetId
 	if len(in.NetworkInterfaces) > 0 {

@@ -119,6 +119,11 @@ func withMetadata(o model.MetadataOptions, tokens, endpoint, tags, ipv6 *string,
 
 // checkNetwork holds the two ways of describing interfaces apart.
 func checkNetwork(in *gen.RunInstancesRequest) error {
+	if p := in.Placement; p != nil {
+		if err := resource.CheckOneZone(p.AvailabilityZone, p.AvailabilityZoneId); err != nil {
+			return err
+		}
+	}
 	if err := vpc.CheckPrivateAddress(in.PrivateIpAddress); err != nil {
 		return err
 	}

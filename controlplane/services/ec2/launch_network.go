@@ -85,15 +85,22 @@ func resolveNIC(c *action.Call, s *gen.InstanceNetworkInterfaceSpecification) (n
 	return n, nil
 }
 
+// placementZone returns the name of the zone that a placement asks for, or "" if it leaves the zone open.
+func (a *API) placementZone(c *action.Call, p *gen.Placement) (string, error) {
+	if p == nil || ptr.Val(p.AvailabilityZone) == "" && p.AvailabilityZoneId == nil {
+		return "", nil
+	}
+	if p.AvailabilityZoneId != nil && !c.Knows(8) { // older servers would ignore it in a stored Spot request or fleet
+		return "", store.ErrUpgrading
+	}
+	return a.cloud.ZoneName(c, ptr.Val(p.AvailabilityZone), ptr.Val(p.AvailabilityZoneId))
+}
+
 // chooseZones fills in the zones in which a launch's interfaces can be.
 func (a *API) chooseZones(c *action.Call, l *launch) error {
-	wanted := ""
-	if p := l.in.Placement; p != nil && ptr.Val(p.AvailabilityZone) != "" {
-		wanted = *p.AvailabilityZone
-		region := a.cloud.Region(c.Region)
-		if region == nil || !slices.ContainsFunc(region.Zones, func(z Zone) bool { return z.Name == wanted }) {
-			return apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(wanted))
-		}
+	wanted, err := a.placementZone(c, l.in.Placement)
+	if err != nil {
+		return err
 	}
 	zone, defaultVPC := "", ""
 	for _, n := range l.nics {

@@ -130,6 +130,9 @@ func putVersion(c *action.Call, t *model.LaunchTemplate, description string, dat
 	if data.CpuOptions != nil && data.CpuOptions.NestedVirtualization != nil && !c.Knows(6) { // older servers would ignore it
 		return nil, store.ErrUpgrading
 	}
+	if ptr.Val(data.Placement).AvailabilityZoneId != nil && !c.Knows(8) { // likewise
+		return nil, store.ErrUpgrading
+	}
 	parameters, err := packParameters(data)
 	if err != nil {
 		return nil, err

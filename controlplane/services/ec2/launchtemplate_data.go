@@ -87,6 +87,10 @@ func checkTemplate(description *string, data *gen.RequestLaunchTemplateData) err
 	if data.InstanceRequirements != nil && data.InstanceType != nil {
 		return apierr.New("InvalidParameterCombination", "Specify either an instance type or instance requirements, not both.")
 	}
+	placement := ptr.Val(data.Placement)
+	if err := resource.CheckOneZone(placement.AvailabilityZone, placement.AvailabilityZoneId); err != nil {
+		return err
+	}
 	if _, err := userData(data.UserData); err != nil {
 		return err
 	}
@@ -134,7 +138,8 @@ func (a *API) withTemplate(c *action.Call, in *gen.RunInstancesRequest) (*gen.Ru
 		out.SecurityGroupIds, out.SecurityGroups = nil, nil
 	}
 	out.TagSpecifications = slices.DeleteFunc(out.TagSpecifications, func(s *gen.TagSpecification) bool {
-		return ptr.Val(s.ResourceType) == resource.SpotRequests.Name && cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
+		onDemand := cmp.Or(out.InstanceMarketOptions, in.InstanceMarketOptions) == nil
+		return ptr.Val(s.ResourceType) == resource.SpotRequests.Name && onDemand || ptr.Val(s.ResourceType) == "elastic-gpu" // there will be none
 	})
 	overlay(out, in)
 	out.LaunchTemplate = nil

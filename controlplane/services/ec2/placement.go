@@ -198,7 +198,7 @@ func settled(c *action.Call, p model.Placement, instanceType *InstanceType, assi
 
 // toPlacement shows where an instance is.
 func toPlacement(i *instanceRow) *gen.Placement {
-	out := &gen.Placement{AvailabilityZone: &i.Zone, GroupName: empty, Tenancy: defaultTenancy}
+	out := &gen.Placement{AvailabilityZone: &i.Zone, AvailabilityZoneId: new(model.ZoneID(i.Zone)), GroupName: empty, Tenancy: defaultTenancy}
 	p := i.Placement
 	if p == (model.Placement{}) {
 		return out

@@ -263,6 +263,7 @@ func toSnapshot(s *model.Snapshot) *gen.Snapshot {
 	return &gen.Snapshot{
 		SnapshotId: &s.ID, VolumeId: &s.Volume, VolumeSize: new(int64(s.SizeGiB)), OwnerId: &s.Account, Description: &s.Description,
 		StartTime: &s.Created, State: new(string(state)), StateMessage: ptr.NonZero(message), Progress: new(strconv.Itoa(s.Progress) + "%"),
-		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)), RestoreExpiryTime: resource.NonZeroTime(s.Tier.Until), Tags: resource.ToTags(s.Tags),
+		Encrypted: new(s.KMSKey != ""), KmsKeyId: ptr.NonZero(s.KMSKey), StorageTier: new(storageTier(s)),
+		RestoreExpiryTime: resource.NonZeroTime(s.Tier.Until), Tags: resource.ToTags(s.Tags),
 	}
 }

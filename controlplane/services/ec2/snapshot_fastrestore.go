@@ -4,6 +4,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -13,12 +14,19 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Fast restores are kept and shown. Nothing is loaded ahead: every volume of a snapshot can be used at once.
 func (a *API) registerFastRestores(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.enableFastRestores)
+	wire.Check(r, "EnableFastSnapshotRestores", func(in *gen.EnableFastSnapshotRestoresRequest) error {
+		return checkFastRestoreZones(in.AvailabilityZones, in.AvailabilityZoneIds)
+	})
 	wire.Handle(r, wire.Spec{Name: "DisableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.disableFastRestores)
+	wire.Check(r, "DisableFastSnapshotRestores", func(in *gen.DisableFastSnapshotRestoresRequest) error {
+		return checkFastRestoreZones(in.AvailabilityZones, in.AvailabilityZoneIds)
+	})
 	wire.Handle(r, wire.Spec{Name: "DescribeFastSnapshotRestores", Resource: "snapshot"}, a.describeFastRestores)
 }
 
@@ -27,32 +35,43 @@ const fastRestoreReason = "Client.UserInitiated"
 // maxFastRestores is how many snapshots of a region an account can have with fast restores, over all zones.
 const maxFastRestores = 50
 
-// fastRestoresOf returns the snapshots and zones that a request names.
-func (a *API) fastRestoresOf(c *action.Call, zones, snapshots []string) ([]*model.Snapshot, error) {
-	if len(zones) == 0 {
-		return nil, resource.MissingParameter("availabilityZone")
-	}
+// checkFastRestoreZones returns an error unless a request has either zone names or zone ids.
+func checkFastRestoreZones(names, zoneIDs []string) error {
+	return resource.RequireOneZone(ptr.NonZero(strings.Join(names, "")), ptr.NonZero(strings.Join(zoneIDs, "")))
+}
+
+// fastRestoresOf returns the snapshots and the names of the zones that a request is about.
+func (a *API) fastRestoresOf(c *action.Call, names, zoneIDs, snapshots []string) (all []*model.Snapshot, zones []string, err error) {
 	if len(snapshots) == 0 {
-		return nil, resource.MissingParameter("sourceSnapshotId")
+		return nil, nil, resource.MissingParameter("sourceSnapshotId")
 	}
-	for _, z := range zones {
-		if _, err := a.volumeZone(c, z); err != nil {
-			return nil, err
+	for _, z := range namedZones(names, zoneIDs) {
+		zone, err := a.volumeZone(c, z.Name, z.ID)
+		if err != nil {
+			return nil, nil, err
 		}
+		zones = append(zones, zone)
 	}
-	var out []*model.Snapshot
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(snapshots))) {
 		s, err := ownStoredSnapshot(c, &id)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		out = append(out, s)
+		all = append(all, s)
 	}
-	return out, nil
+	return all, zones, checkFastRestoreZones(names, zoneIDs)
+}
+
+// namedZones returns the zones of a request. Each has either its name or its id.
+func namedZones(names, zoneIDs []string) []Zone {
+	return slices.Concat(
+		kit.Map(names, func(name string) Zone { return Zone{Name: name} }),
+		kit.Map(zoneIDs, func(id string) Zone { return Zone{ID: id} }),
+	)
 }
 
 func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotRestoresRequest) (*gen.EnableFastSnapshotRestoresResult, error) {
-	all, err := a.fastRestoresOf(c, in.AvailabilityZones, in.SourceSnapshotIds)
+	all, zones, err := a.fastRestoresOf(c, in.AvailabilityZones, in.AvailabilityZoneIds, in.SourceSnapshotIds)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +89,7 @@ func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotResto
 		refuse := func(zone, code, message string) {
 			refused = append(refused, &gen.EnableFastSnapshotRestoreStateErrorItem{AvailabilityZone: &zone, Error: &gen.EnableFastSnapshotRestoreStateError{Code: &code, Message: &message}})
 		}
-		for _, zone := range in.AvailabilityZones {
+		for _, zone := range zones {
 			since, on := next.FastRestores[zone]
 			switch {
 			case s.State != model.SnapshotCompleted || !s.Tier.Archived.IsZero():
@@ -85,6 +104,7 @@ func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotResto
 			}
 			out.Successful = append(out.Successful, &gen.EnableFastSnapshotRestoreSuccessItem{
 				SnapshotId: &s.ID, AvailabilityZone: &zone, State: new("enabling"), StateTransitionReason: new(fastRestoreReason), OwnerId: &s.Account, EnablingTime: &since,
+				AvailabilityZoneId: new(model.ZoneID(zone)),
 			})
 		}
 		if refused != nil {
@@ -98,7 +118,7 @@ func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotResto
 }
 
 func (a *API) disableFastRestores(c *action.Call, in *gen.DisableFastSnapshotRestoresRequest) (*gen.DisableFastSnapshotRestoresResult, error) {
-	all, err := a.fastRestoresOf(c, in.AvailabilityZones, in.SourceSnapshotIds)
+	all, zones, err := a.fastRestoresOf(c, in.AvailabilityZones, in.AvailabilityZoneIds, in.SourceSnapshotIds)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +127,7 @@ func (a *API) disableFastRestores(c *action.Call, in *gen.DisableFastSnapshotRes
 		next := *s
 		next.FastRestores = maps.Clone(s.FastRestores)
 		var refused []*gen.DisableFastSnapshotRestoreStateErrorItem
-		for _, zone := range in.AvailabilityZones {
+		for _, zone := range zones {
 			since, on := next.FastRestores[zone]
 			if !on {
 				refused = append(refused, &gen.DisableFastSnapshotRestoreStateErrorItem{AvailabilityZone: &zone, Error: &gen.DisableFastSnapshotRestoreStateError{
@@ -118,7 +138,8 @@ func (a *API) disableFastRestores(c *action.Call, in *gen.DisableFastSnapshotRes
 			delete(next.FastRestores, zone)
 			out.Successful = append(out.Successful, &gen.DisableFastSnapshotRestoreSuccessItem{
 				SnapshotId: &s.ID, AvailabilityZone: &zone, State: new("disabling"), StateTransitionReason: new(fastRestoreReason), OwnerId: &s.Account,
-				EnablingTime: &since, OptimizingTime: &since, EnabledTime: &since, DisablingTime: new(c.Now()),
+				AvailabilityZoneId: new(model.ZoneID(zone)),
+				EnablingTime:       &since, OptimizingTime: &since, EnabledTime: &since, DisablingTime: new(c.Now()),
 			})
 		}
 		if refused != nil {
@@ -164,7 +185,8 @@ func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotR
 		since := f.FastRestores[f.zone]
 		return &gen.DescribeFastSnapshotRestoreSuccessItem{
 			SnapshotId: &f.ID, AvailabilityZone: &f.zone, State: new("enabled"), StateTransitionReason: new(fastRestoreReason), OwnerId: &f.Account,
-			EnablingTime: &since, OptimizingTime: &since, EnabledTime: &since,
+			AvailabilityZoneId: new(model.ZoneID(f.zone)),
+			EnablingTime:       &since, OptimizingTime: &since, EnabledTime: &since,
 		}
 	}), NextToken: next}, err
 }

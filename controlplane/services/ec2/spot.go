@@ -25,7 +25,8 @@ const maxSpotAtOnce, maxSpotRequests = 100, 10_000
 const spotProduct = "Linux/UNIX"
 
 func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: resource.SpotRequests.Name, Partial: "no launch groups, no hibernation"}, a.requestSpot)
+	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: resource.SpotRequests.Name, Partial: "no launch groups, no hibernation"},
+		a.requestSpot)
 	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: resource.SpotRequests.Name}, describeSpotRequests)
 	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: resource.SpotRequests.Name}, cancelSpotRequests)
 	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory", Resource: "*"}, a.describeSpotPrices)

@@ -172,7 +172,7 @@ func cancelSpotFleets(c *action.Call, in *gen.CancelSpotFleetRequestsRequest) (*
 func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest) (*gen.DescribeSpotFleetRequestsResponse, error) {
 	list := resource.SpotFleets.Listing("DescribeSpotFleetRequests", wire.PageLimits{Min: 1, Max: 1000}, nil)
 	rows, next, err := list.Page(c, in.SpotFleetRequestIds, nil, in.MaxResults, in.NextToken)
-	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: kit.Map(rows, func(f *model.Fleet) *gen.SpotFleetRequestConfig {
+	to := func(f *model.Fleet) *gen.SpotFleetRequestConfig {
 		config, fleet := unpacked[gen.SpotFleetRequestConfigData](f.Config), toFleet(c, f)
 		config.FulfilledCapacity, config.OnDemandFulfilledCapacity, config.TagSpecifications = fleet.FulfilledCapacity, fleet.FulfilledOnDemandCapacity, nil
 		for _, s := range config.LaunchSpecifications {
@@ -180,7 +180,8 @@ func describeSpotFleets(c *action.Call, in *gen.DescribeSpotFleetRequestsRequest
 		}
 		config.InstancePoolsToUseCount = cmp.Or(config.InstancePoolsToUseCount, new(int64(1)))
 		return &gen.SpotFleetRequestConfig{SpotFleetRequestId: &f.ID, SpotFleetRequestState: spotFleetState(c, f), ActivityStatus: fleet.ActivityStatus, CreateTime: &f.Created, SpotFleetRequestConfig: config, Tags: fleet.Tags}
-	})}, err
+	}
+	return &gen.DescribeSpotFleetRequestsResponse{NextToken: next, SpotFleetRequestConfigs: kit.Map(rows, to)}, err
 }
 
 func describeSpotFleetInstances(c *action.Call, in *gen.DescribeSpotFleetInstancesRequest) (*gen.DescribeSpotFleetInstancesResponse, error) {

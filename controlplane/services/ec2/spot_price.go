@@ -61,12 +61,17 @@ func priceKey(p *gen.SpotPrice) string {
 
 // describeSpotPrices lists the newest first, down to the one that was in force at the start time.
 func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistoryRequest) (*gen.DescribeSpotPriceHistoryResult, error) {
+	if err := resource.CheckOneZone(in.AvailabilityZone, in.AvailabilityZoneId); err != nil {
+		return nil, err
+	}
 	shares := map[*gen.SpotPrice]float64{}
 	linux := len(in.ProductDescriptions) == 0 || slices.ContainsFunc(in.ProductDescriptions, func(s string) bool { return strings.HasPrefix(s, spotProduct) })
 	for _, zone := range a.zonesOf(c.Region) {
+		zoneID := model.ZoneID(zone)
+		wanted := ptr.Or(in.AvailabilityZone, zone) == zone && ptr.Or(in.AvailabilityZoneId, zoneID) == zoneID
 		for _, p := range slices.Backward(a.prices(c, zone)) {
-			if linux && ptr.Or(in.AvailabilityZone, zone) == zone && !p.At.After(ptr.Or(in.EndTime, p.At)) {
-				shares[&gen.SpotPrice{AvailabilityZone: &zone, Timestamp: &p.At, ProductDescription: new(spotProduct)}] = p.Share
+			if linux && wanted && !p.At.After(ptr.Or(in.EndTime, p.At)) {
+				shares[&gen.SpotPrice{AvailabilityZone: &zone, AvailabilityZoneId: &zoneID, Timestamp: &p.At, ProductDescription: new(spotProduct)}] = p.Share
 			}
 			if !p.At.After(ptr.Val(in.StartTime)) {
 				break

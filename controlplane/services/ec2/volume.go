@@ -62,6 +62,7 @@ func toVolume(v *model.Volume) *gen.Volume {
 		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: resource.ToTags(v.Tags),
 		VolumeType: &v.Type, MultiAttachEnabled: new(false),
 	}
+	out.AvailabilityZoneId = new(model.ZoneID(v.Zone))
 	iops, throughput := v.Rates()
 	out.Iops, out.Throughput = rate(iops), rate(throughput)
 	if v.Instance != "" {

@@ -1,6 +1,8 @@
 package ec2
 
 import (
+	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
@@ -40,7 +42,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	case in.OutpostArn != nil:
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: Outposts.")
 	}
-	if err := checkEncryption(in.Encrypted, in.KmsKeyId); err != nil {
+	if err := cmp.Or(resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId), checkEncryption(in.Encrypted, in.KmsKeyId)); err != nil {
 		return err
 	}
 	if err := resource.CheckTagSpecs(in.TagSpecifications, "volume"); err != nil {
@@ -101,7 +103,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 			return nil, err
 		}
 	}
-	zone, err := a.volumeZone(c, ptr.Val(in.AvailabilityZone))
+	zone, err := a.volumeZone(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
 	if err != nil {
 		return nil, err
 	}
@@ -136,16 +138,13 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	return out, nil
 }
 
-// volumeZone returns the zone that a volume is to be in.
-func (a *API) volumeZone(c *action.Call, name string) (string, error) {
-	if region := a.cloud.Region(c.Region); region != nil {
-		for _, z := range region.Zones {
-			if z.Name == name {
-				return name, nil
-			}
-		}
+// volumeZone is Cloud.ZoneName with the error code of EBS.
+func (a *API) volumeZone(c *action.Call, name, id string) (string, error) {
+	zone, err := a.cloud.ZoneName(c, name, id)
+	if err != nil {
+		return "", apierr.New("InvalidZone.NotFound", "The zone '%s' does not exist.", apierr.Clip(name+id))
 	}
-	return "", apierr.New("InvalidZone.NotFound", "The zone '%s' does not exist.", apierr.Clip(name))
+	return zone, nil
 }
 
 func (a *API) deleteVolume(c *action.Call, in *gen.DeleteVolumeRequest) (*gen.DeleteVolumeResult, error) {

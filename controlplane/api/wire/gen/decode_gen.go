@@ -141,7 +141,7 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		case "CpuOptions":
 			d.Refuse(k, "false", "0")
 		case "AutoPlacement":
@@ -158,7 +158,6 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.AvailabilityZone != nil, n, "AvailabilityZone")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -968,12 +967,11 @@ func (v *CreateDefaultSubnetRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		case "Ipv6Native":
 			v.Ipv6Native = d.Bool(k)
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.AvailabilityZone != nil, n, "AvailabilityZone")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2017,7 +2015,7 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "AvailabilityZone":
 			v.AvailabilityZone = d.String(k)
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		case "Encrypted":
 			v.Encrypted = d.Bool(k)
 		case "Iops":
@@ -2055,7 +2053,6 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.AvailabilityZone != nil, n, "AvailabilityZone")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -4326,7 +4323,7 @@ func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "StartTime":
@@ -4778,7 +4775,12 @@ func (v *DisableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *qu
 				}
 			}
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -4792,7 +4794,6 @@ func (v *DisableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *qu
 			d.Unknown(k)
 		}
 	}
-	d.Require(len(v.AvailabilityZones) > 0, n, "AvailabilityZone")
 	d.Require(len(v.SourceSnapshotIds) > 0, n, "SourceSnapshotId")
 }
 
@@ -5144,7 +5145,12 @@ func (v *EnableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *que
 				}
 			}
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
 			for _, k := range d.Items(k, "") {
@@ -5158,7 +5164,6 @@ func (v *EnableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *que
 			d.Unknown(k)
 		}
 	}
-	d.Require(len(v.AvailabilityZones) > 0, n, "AvailabilityZone")
 	d.Require(len(v.SourceSnapshotIds) > 0, n, "SourceSnapshotId")
 }
 
@@ -5435,7 +5440,7 @@ func (v *FleetLaunchTemplateOverridesRequest) DecodeQuery(d *query.Decoder, n *q
 		case "ImageId":
 			v.ImageId = d.String(k)
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -7050,7 +7055,7 @@ func (v *LaunchTemplateOverrides) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.InstanceRequirements = e
 			}
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -7065,7 +7070,7 @@ func (v *LaunchTemplatePlacementRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "AvailabilityZone":
 			v.AvailabilityZone = d.String(k)
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		case "Affinity":
 			v.Affinity = d.String(k)
 		case "GroupName":
@@ -8422,7 +8427,7 @@ func (v *Placement) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		case "Affinity":
 			v.Affinity = d.String(k)
 		case "GroupName":
@@ -9949,7 +9954,7 @@ func (v *SpotPlacement) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Tenancy":
 			v.Tenancy = d.Enum(k, valuesTenancy)
 		case "AvailabilityZoneId":
-			d.Refuse(k)
+			v.AvailabilityZoneId = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -10036,7 +10041,7 @@ func (v *StopInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Hibernate":
 			v.Hibernate = d.Bool(k)
 		case "SkipOsShutdown":
-			d.Refuse(k, "false", "0")
+			v.SkipOsShutdown = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "Force":
@@ -10150,9 +10155,9 @@ func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 				}
 			}
 		case "Force":
-			d.Refuse(k, "false", "0")
+			v.Force = d.Bool(k)
 		case "SkipOsShutdown":
-			d.Refuse(k, "false", "0")
+			v.SkipOsShutdown = d.Bool(k)
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		default:

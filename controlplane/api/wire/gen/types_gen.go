@@ -123,17 +123,18 @@ type AllocateAddressResult struct {
 
 // AllocateHostsRequest is the structure of that name in the model.
 type AllocateHostsRequest struct {
-	InstanceFamily    *string
-	TagSpecifications []*TagSpecification
-	HostRecovery      *string
-	OutpostArn        *string
-	HostMaintenance   *string
-	AssetIds          []string
-	AutoPlacement     *string
-	ClientToken       *string
-	InstanceType      *string
-	Quantity          *int64
-	AvailabilityZone  *string
+	InstanceFamily     *string
+	TagSpecifications  []*TagSpecification
+	HostRecovery       *string
+	OutpostArn         *string
+	HostMaintenance    *string
+	AssetIds           []string
+	AvailabilityZoneId *string
+	AutoPlacement      *string
+	ClientToken        *string
+	InstanceType       *string
+	Quantity           *int64
+	AvailabilityZone   *string
 }
 
 // AllocateHostsResult is the structure of that name in the model.
@@ -804,9 +805,10 @@ type CreateCapacityReservationResult struct {
 
 // CreateDefaultSubnetRequest is the structure of that name in the model.
 type CreateDefaultSubnetRequest struct {
-	AvailabilityZone *string
-	DryRun           *bool
-	Ipv6Native       *bool
+	AvailabilityZone   *string
+	DryRun             *bool
+	Ipv6Native         *bool
+	AvailabilityZoneId *string
 }
 
 // CreateDefaultSubnetResult is the structure of that name in the model.
@@ -1287,6 +1289,7 @@ type CreateVolumePermissionModifications struct {
 // CreateVolumeRequest is the structure of that name in the model.
 type CreateVolumeRequest struct {
 	AvailabilityZone   *string
+	AvailabilityZoneId *string
 	Encrypted          *bool
 	Iops               *int64
 	KmsKeyId           *string
@@ -2507,6 +2510,7 @@ type DescribeSpotInstanceRequestsResult struct {
 
 // DescribeSpotPriceHistoryRequest is the structure of that name in the model.
 type DescribeSpotPriceHistoryRequest struct {
+	AvailabilityZoneId  *string
 	DryRun              *bool
 	StartTime           *time.Time
 	EndTime             *time.Time
@@ -2802,9 +2806,10 @@ type DisableFastSnapshotRestoreSuccessItem struct {
 
 // DisableFastSnapshotRestoresRequest is the structure of that name in the model.
 type DisableFastSnapshotRestoresRequest struct {
-	AvailabilityZones []string
-	SourceSnapshotIds []string
-	DryRun            *bool
+	AvailabilityZones   []string
+	AvailabilityZoneIds []string
+	SourceSnapshotIds   []string
+	DryRun              *bool
 }
 
 // DisableFastSnapshotRestoresResult is the structure of that name in the model.
@@ -3170,9 +3175,10 @@ type EnableFastSnapshotRestoreSuccessItem struct {
 
 // EnableFastSnapshotRestoresRequest is the structure of that name in the model.
 type EnableFastSnapshotRestoresRequest struct {
-	AvailabilityZones []string
-	SourceSnapshotIds []string
-	DryRun            *bool
+	AvailabilityZones   []string
+	AvailabilityZoneIds []string
+	SourceSnapshotIds   []string
+	DryRun              *bool
 }
 
 // EnableFastSnapshotRestoresResult is the structure of that name in the model.
@@ -3485,6 +3491,7 @@ type FleetLaunchTemplateOverridesRequest struct {
 	Placement            *Placement
 	InstanceRequirements *InstanceRequirementsRequest
 	ImageId              *string
+	AvailabilityZoneId   *string
 }
 
 // FleetLaunchTemplateSpecification is the structure of that name in the model.
@@ -5127,6 +5134,7 @@ type LaunchTemplatePlacement struct {
 // LaunchTemplatePlacementRequest is the structure of that name in the model.
 type LaunchTemplatePlacementRequest struct {
 	AvailabilityZone     *string
+	AvailabilityZoneId   *string
 	Affinity             *string
 	GroupName            *string
 	HostId               *string
@@ -7352,10 +7360,11 @@ type StateReason struct {
 
 // StopInstancesRequest is the structure of that name in the model.
 type StopInstancesRequest struct {
-	InstanceIds []string
-	Hibernate   *bool
-	DryRun      *bool
-	Force       *bool
+	InstanceIds    []string
+	Hibernate      *bool
+	SkipOsShutdown *bool
+	DryRun         *bool
+	Force          *bool
 }
 
 // StopInstancesResult is the structure of that name in the model.
@@ -7477,8 +7486,10 @@ type TargetGroupsConfig struct {
 
 // TerminateInstancesRequest is the structure of that name in the model.
 type TerminateInstancesRequest struct {
-	InstanceIds []string
-	DryRun      *bool
+	InstanceIds    []string
+	Force          *bool
+	SkipOsShutdown *bool
+	DryRun         *bool
 }
 
 // TerminateInstancesResult is the structure of that name in the model.

@@ -283,7 +283,8 @@ func (a *API) describeAddressesAttribute(c *action.Call, in *gen.DescribeAddress
 	l := *addressListing
 	l.Action = "DescribeAddressesAttribute"
 	rows, next, err := l.Page(c, in.AllocationIds, nil, in.MaxResults, in.NextToken)
-	return &gen.DescribeAddressesAttributeResult{Addresses: kit.Map(rows, func(e addressRow) *gen.AddressAttribute { return toAddressName(e.Row) }), NextToken: next}, err
+	to := func(e addressRow) *gen.AddressAttribute { return toAddressName(e.Row) }
+	return &gen.DescribeAddressesAttributeResult{Addresses: kit.Map(rows, to), NextToken: next}, err
 }
 
 func toAddressName(e *model.ElasticIP) *gen.AddressAttribute {

@@ -80,7 +80,9 @@ func getCIDRReservations(c *action.Call, in *gen.GetSubnetCidrReservationsReques
 	}
 	of := append([]*gen.Filter{{Name: new("subnet-id"), Values: []string{s.ID}}}, in.Filters...)
 	rows, next, err := cidrReservationListing.Page(c, nil, of, in.MaxResults, in.NextToken)
-	return &gen.GetSubnetCidrReservationsResult{SubnetIpv4CidrReservations: kit.Map(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next}, err
+	return &gen.GetSubnetCidrReservationsResult{
+		SubnetIpv4CidrReservations: kit.Map(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next,
+	}, err
 }
 
 func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {

@@ -35,8 +35,9 @@ func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts.")
 	case in.CidrBlock == nil:
 		return resource.MissingParameter("cidrBlock")
-	case in.AvailabilityZone != nil && in.AvailabilityZoneId != nil:
-		return apierr.New("InvalidParameterCombination", "Specify either an Availability Zone or an Availability Zone ID, not both.")
+	}
+	if err := resource.CheckOneZone(in.AvailabilityZone, in.AvailabilityZoneId); err != nil {
+		return err
 	}
 	if _, err := parseBlock("cidrBlock", *in.CidrBlock); err != nil {
 		return err

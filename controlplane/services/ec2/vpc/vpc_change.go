@@ -29,7 +29,7 @@ func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
 		if ptr.Val(in.Ipv6Native) {
 			return IPv6Unsupported("Ipv6Native")
 		}
-		return nil
+		return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
 	})
 }
 
@@ -279,7 +279,7 @@ func (a *API) createDefaultVpc(c *action.Call, _ *gen.CreateDefaultVpcRequest) (
 }
 
 func (a *API) createDefaultSubnet(c *action.Call, in *gen.CreateDefaultSubnetRequest) (*gen.CreateDefaultSubnetResult, error) {
-	zone, err := a.cloud.ZoneName(c, *in.AvailabilityZone, "")
+	zone, err := a.cloud.ZoneName(c, ptr.Val(in.AvailabilityZone), ptr.Val(in.AvailabilityZoneId))
 	if err != nil {
 		return nil, err
 	}

@@ -50,6 +50,22 @@ func (cl *Cloud) ZoneName(c *action.Call, name, id string) (string, error) {
 	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(name+id))
 }
 
+// CheckOneZone returns an error if a request names its zone both by name and by id. EC2 refuses that even if they agree.
+func CheckOneZone(name, id *string) error {
+	if name != nil && id != nil {
+		return apierr.New("InvalidParameterCombination", "Specify either an Availability Zone or an Availability Zone ID, not both.")
+	}
+	return nil
+}
+
+// RequireOneZone is like CheckOneZone, for a request that must name a zone.
+func RequireOneZone(name, id *string) error {
+	if name == nil && id == nil {
+		return MissingParameter("AvailabilityZone")
+	}
+	return CheckOneZone(name, id)
+}
+
 // Limit returns the value of a quota for the caller.
 func (cl *Cloud) Limit(c *action.Call, q quota.Quota) int {
 	limits := quota.Limits{Cloud: cl.Quotas}
