@@ -151,7 +151,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 	out := &gen.Instance{
 		AmiLaunchIndex: new(int64(i.LaunchIndex)), ImageId: &i.ImageID, InstanceId: &i.ID, InstanceType: &i.Type,
 		KeyName: ptr.NonZero(i.KeyName), LaunchTime: &i.LaunchTime, Monitoring: monitoring(i), Architecture: &i.Arch, ClientToken: &i.ClientToken,
-		Placement:      toPlacement(i),
+		Placement:      a.toPlacement(i),
 		PrivateDnsName: empty, PublicDnsName: empty, ProductCodes: []*gen.ProductCode{}, State: toState(i.state),
 		StateTransitionReason: new(transition(i)), StateReason: stateReason(i), EbsOptimized: &i.EBSOptimized, EnaSupport: yes,
 		Hypervisor: hypervisorXen, VirtualizationType: virtualizationHVM, RootDeviceName: &i.RootDevice, RootDeviceType: rootDeviceEBS,

@@ -197,8 +197,8 @@ func settled(c *action.Call, p model.Placement, instanceType *InstanceType, assi
 }
 
 // toPlacement shows where an instance is.
-func toPlacement(i *instanceRow) *gen.Placement {
-	out := &gen.Placement{AvailabilityZone: &i.Zone, AvailabilityZoneId: new(model.ZoneID(i.Zone)), GroupName: empty, Tenancy: defaultTenancy}
+func (a *API) toPlacement(i *instanceRow) *gen.Placement {
+	out := &gen.Placement{AvailabilityZone: &i.Zone, AvailabilityZoneId: a.cloud.ZoneID(i.Region, i.Zone), GroupName: empty, Tenancy: defaultTenancy}
 	p := i.Placement
 	if p == (model.Placement{}) {
 		return out

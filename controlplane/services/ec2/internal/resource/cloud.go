@@ -2,10 +2,12 @@ package resource
 
 import (
 	"iter"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // Cloud is the part of the operator's configuration that all EC2 actions use.
@@ -48,6 +50,16 @@ func (cl *Cloud) ZoneName(c *action.Call, name, id string) (string, error) {
 		}
 	}
 	return "", apierr.New("InvalidParameterValue", "Invalid availability zone: [%s]", apierr.Clip(name+id))
+}
+
+// ZoneID returns a zone's id for a response, or nil if the zone is unknown. Unlike model.ZoneID it does not allocate,
+// which matters for launches and for pages of instances.
+func (cl *Cloud) ZoneID(region, name string) *string {
+	zones := ptr.Val(cl.Region(region)).Zones
+	if i := slices.IndexFunc(zones, func(z Zone) bool { return z.Name == name }); i >= 0 {
+		return &zones[i].ID
+	}
+	return nil
 }
 
 // CheckOneZone returns an error if a request names its zone both by name and by id. EC2 refuses that even if they agree.
