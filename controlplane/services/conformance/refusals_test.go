@@ -77,7 +77,7 @@ func TestUnimplementedMembers(t *testing.T) {
 		{"ec2", "DescribeInstances", "IncludeManagedResources=true", "", ""},
 		{"logs", "CreateLogGroup", `{"logGroupName": "a", "deletionProtectionEnabled": true}`, "InvalidParameterException", "deletionProtectionEnabled"},
 		{"logs", "CreateLogGroup", `{"logGroupName": "a", "deletionProtectionEnabled": false}`, "", ""},
-		{"iam", "GetLoginProfile", "", "ValidationError", "UserName"},
+		{"iam", "CreateLoginProfile", "", "ValidationError", "Password"},
 	} {
 		a, err := s.Registry.Find(s.Registry.Service(c.service), c.action)
 		if err != nil {

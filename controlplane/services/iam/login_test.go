@@ -55,6 +55,33 @@ func TestPasswords(t *testing.T) {
 	}
 }
 
+// Without a UserName, a request is about the caller's own login profile, and is authorized on the caller's ARN.
+func TestOwnLoginProfile(t *testing.T) {
+	w := newWorld(t)
+	w.does("CreateUser", "UserName", "amy")
+	amy := *w
+	amy.user = "amy"
+	for name, caller := range map[string]*world{"amy": &amy, "root": w} {
+		caller.does("CreateLoginProfile", "Password", "First-word-1")
+		w.does("GetLoginProfile", "UserName", name)
+		if p := ok[gen.GetLoginProfileResponse](caller, "GetLoginProfile").LoginProfile; *p.UserName != name {
+			t.Errorf("%s got the profile of %s", name, *p.UserName)
+		}
+		caller.does("DeleteLoginProfile")
+		w.refuses("NoSuchEntity", name, "GetLoginProfile", "UserName", name)
+	}
+
+	c := newCloud(t)
+	onAmy := args{"Effect": "Allow", "Action": "iam:*LoginProfile", "Resource": myARN + "user/amy"}
+	allowed, bob := c.user("amy", onAmy), c.user("bob", onAmy)
+	allowed.want("NoSuchEntity", "iam:GetLoginProfile", nil)
+	for _, name := range []string{"iam:CreateLoginProfile", "iam:GetLoginProfile", "iam:DeleteLoginProfile"} {
+		if refusal := bob.want(denied, name, nil); !strings.Contains(refusal, "on resource: "+myARN+"user/bob") {
+			t.Errorf("%s: %s", name, refusal)
+		}
+	}
+}
+
 // device makes an MFA device for a user, and returns a function that gives its next code.
 func device(w *world, user string) (serial string, next func() string) {
 	w.t.Helper()

@@ -250,7 +250,6 @@ func (v *CreateLoginProfileRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.UserName != nil, n, "UserName")
 	d.Require(v.Password != nil, n, "Password")
 }
 
@@ -584,7 +583,6 @@ func (v *DeleteLoginProfileRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.UserName != nil, n, "UserName")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1016,7 +1014,6 @@ func (v *GetLoginProfileRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.UserName != nil, n, "UserName")
 }
 
 // DecodeQuery implements query.Decodable.
