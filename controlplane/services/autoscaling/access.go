@@ -153,11 +153,12 @@ func (a *API) settingsAccess(c *action.Call, g *model.ScalingGroup, group wire.R
 // requestedSubnets returns the subnets that a request names, or the default subnets of the zones that it names.
 func requestedSubnets(c *action.Call, in *settings) []string {
 	subnets := splitSubnets(ptr.Val(in.VPCZoneIdentifier))
-	if len(subnets) > 0 || len(in.AvailabilityZones) == 0 {
+	if len(subnets) > 0 || len(in.AvailabilityZones)+len(in.AvailabilityZoneIds) == 0 {
 		return subnets
 	}
 	for s := range store.Subnets.By(c, "account", c.Account) {
-		if s.Default && s.Region == c.Region && slices.Contains(in.AvailabilityZones, s.Zone) {
+		named := slices.Contains(in.AvailabilityZones, s.Zone) || slices.Contains(in.AvailabilityZoneIds, model.ZoneID(s.Zone))
+		if named && s.Default && s.Region == c.Region {
 			subnets = append(subnets, s.ID)
 		}
 	}

@@ -110,6 +110,8 @@ func TestConditionKeys(t *testing.T) {
 			[]string{config + "new"}, config + "new MetadataOptions.HttpTokens=required"},
 		{"VPCZoneIdentifiers", `"ForAnyValue:StringEquals":{"autoscaling:VPCZoneIdentifiers":"SUBNET"}`, []string{
 			"UpdateAutoScalingGroup VPCZoneIdentifier=SUBNET", "UpdateAutoScalingGroup AvailabilityZones[1]=$b",
+			"UpdateAutoScalingGroup AvailabilityZoneIds[1]=euc1-az2",
+			"autoscaling:CreateAutoScalingGroup AutoScalingGroupName=new MinSize=0 MaxSize=1 " + template + "AvailabilityZoneIds[1]=euc1-az2",
 		}, "UpdateAutoScalingGroup AvailabilityZones[1]=$a"},
 		{"TargetGroupARNs", `"Null":{"autoscaling:TargetGroupARNs":"false"}`, []string{
 			"AttachLoadBalancerTargetGroups TargetGroupARNs[1]=x", "AttachTrafficSources TrafficSources[1].Identifier=x",
@@ -179,4 +181,24 @@ func TestTagRulesAndPaging(t *testing.T) {
 	}
 	s.refused("InvalidNextToken", "", "DescribeAutoScalingGroups", token)
 	s.refused("ValidationError", "page size", "DescribeTags", "MaxRecords=0")
+}
+
+// Policies do not see these members, so a request that has one must be refused.
+func TestUnauthorizedMembersAreRefused(t *testing.T) {
+	s := newScenario(t)
+	s.play("group 1 2")
+	const policy = "MixedInstancesPolicy.LaunchTemplate."
+	terminate := "ShouldDecrementDesiredCapacity=false&InstanceId=" + *s.group("web").Instances[0].InstanceId
+	override := policy + "LaunchTemplateSpecification.LaunchTemplateName=web&" + policy + "Overrides.member.1.ImageId=" + s.image
+	for _, test := range []struct{ action, form, member string }{
+		{"TerminateInstanceInAutoScalingGroup", terminate + "&InstanceIds.member.1=i-0123456789abcdef0", "InstanceIds"},
+		{"TerminateInstanceInAutoScalingGroup", terminate + "&AutoScalingGroupName=other", "AutoScalingGroupName"},
+		{"UpdateAutoScalingGroup", "AutoScalingGroupName=web&" + override, "ImageId"},
+		{"StartInstanceRefresh", "AutoScalingGroupName=web&" + strings.ReplaceAll(override, policy, "DesiredConfiguration."+policy), "ImageId"},
+		{"StartInstanceRefresh", "AutoScalingGroupName=web&Strategy=ReplaceRootVolume", "ReplaceRootVolume"},
+		{"UpdateAutoScalingGroup", "AutoScalingGroupName=web&CapacityReservationSpecification.CapacityReservationTarget." +
+			"CapacityReservationIds.member.1=cr-1", "CapacityReservation"},
+	} {
+		s.refused("", test.member, test.action, test.form)
+	}
 }

@@ -4,15 +4,16 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"iter"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -47,26 +48,27 @@ func finish(tx *store.Tx, id, failure string) error {
 }
 
 func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitiesType) (*autoscaling.ActivitiesType, error) {
-	var all iter.Seq[*model.ScalingActivity]
-	switch {
-	case in.AutoScalingGroupName == nil:
-		all = store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
-	default:
-		g, err := groupNamed(c, *in.AutoScalingGroupName)
-		if err == nil {
+	all := store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
+	if in.AutoScalingGroupName != nil {
+		if g, err := groupNamed(c, *in.AutoScalingGroupName); err == nil {
 			all = store.ScalingActivities.By(c, "group", g.ID)
 		} else if !ptr.Val(in.IncludeDeletedGroups) {
 			return nil, err
-		} else {
-			all = store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
 		}
 	}
 	var rows []*model.ScalingActivity
 	for a := range all {
-		gone := store.ScalingGroups.Get(c, a.Group) == nil
-		if (len(in.ActivityIds) == 0 || slices.Contains(in.ActivityIds, a.ID)) && (!gone || ptr.Val(in.IncludeDeletedGroups)) && (in.AutoScalingGroupName == nil || a.GroupName == *in.AutoScalingGroupName) {
+		visible := ptr.Val(in.IncludeDeletedGroups) || store.ScalingGroups.Get(c, a.Group) != nil
+		if visible && wanted(in.ActivityIds, a.ID) && ptr.Or(in.AutoScalingGroupName, a.GroupName) == a.GroupName {
 			rows = append(rows, a)
 		}
+	}
+	for _, f := range in.Filters {
+		excludes, err := activityFilter(ptr.Val(f.Name), f.Values)
+		if err != nil {
+			return nil, err
+		}
+		rows = slices.DeleteFunc(rows, excludes)
 	}
 	// Those that go on come first, then the newest.
 	place := func(a *model.ScalingActivity) string {
@@ -83,16 +85,40 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 	return out, nil
 }
 
+// activityFilter returns a function that reports whether a filter excludes an activity. Time bounds are inclusive.
+func activityFilter(name string, values []string) (func(*model.ScalingActivity) bool, error) {
+	bound, err := time.Parse(time.RFC3339, strings.Join(values, ","))
+	switch {
+	case name == "Status":
+		return func(a *model.ScalingActivity) bool { return !wanted(values, activityStatus(a)) }, nil
+	case name != "StartTimeLowerBound" && name != "StartTimeUpperBound":
+		return nil, invalid("The filter %q is not valid. Use Status, StartTimeLowerBound or StartTimeUpperBound.", apierr.Clip(name))
+	case err != nil:
+		return nil, invalid("The filter %s needs one time, such as 2026-01-31T08:00:00Z.", name)
+	case name == "StartTimeLowerBound":
+		return func(a *model.ScalingActivity) bool { return a.Began.Before(bound) }, nil
+	}
+	// Answers show milliseconds, and a bound that was copied from an answer must include its activity.
+	return func(a *model.ScalingActivity) bool { return a.Began.Truncate(time.Millisecond).After(bound) }, nil
+}
+
+func activityStatus(a *model.ScalingActivity) string {
+	switch {
+	case a.Failure != "":
+		return "Failed"
+	case a.Ended.IsZero():
+		return "InProgress"
+	}
+	return "Successful"
+}
+
 func toActivity(r store.Reader, a *model.ScalingActivity) *autoscaling.Activity {
 	out := &autoscaling.Activity{
 		ActivityId: &a.ID, AutoScalingGroupName: &a.GroupName, Description: &a.What, Cause: &a.Cause, StartTime: &a.Began, Details: &a.Details,
-		StatusCode: new("InProgress"), Progress: new(int64(50)),
+		StatusCode: new(activityStatus(a)), StatusMessage: ptr.NonZero(a.Failure), Progress: new(int64(50)),
 	}
 	if !a.Ended.IsZero() {
-		out.EndTime, out.StatusCode, out.Progress = &a.Ended, new("Successful"), new(int64(100))
-	}
-	if a.Failure != "" {
-		out.StatusCode, out.StatusMessage = new("Failed"), &a.Failure
+		out.EndTime, out.Progress = &a.Ended, new(int64(100))
 	}
 	if g := store.ScalingGroups.Get(r, a.Group); g == nil {
 		out.AutoScalingGroupState = new("Deleted")

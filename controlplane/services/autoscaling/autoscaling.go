@@ -87,6 +87,9 @@ func without[T any](list []T, drop func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(list), drop)
 }
 
+// sortedSet returns a sorted copy of a list without duplicates.
+func sortedSet(list []string) []string { return slices.Compact(slices.Sorted(slices.Values(list))) }
+
 // wanted reports whether a request names something, or names nothing.
 func wanted(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
 

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -91,7 +90,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	if !namesSource(said) {
 		return nil, invalid("Valid requests must contain either LaunchTemplate, LaunchConfigurationName, InstanceId or MixedInstancesPolicy parameter.")
 	}
-	if len(in.AvailabilityZones) == 0 && ptr.Val(in.VPCZoneIdentifier) == "" {
+	if !namesLocation(said) {
 		return nil, invalid("At least one Availability Zone or VPC Subnet is required.")
 	}
 	var err error
@@ -120,7 +119,7 @@ func settingsOf(in *autoscaling.CreateAutoScalingGroupType) *settings {
 		HealthCheckType: in.HealthCheckType, HealthCheckGracePeriod: in.HealthCheckGracePeriod, PlacementGroup: in.PlacementGroup, VPCZoneIdentifier: in.VPCZoneIdentifier,
 		TerminationPolicies: in.TerminationPolicies, NewInstancesProtectedFromScaleIn: in.NewInstancesProtectedFromScaleIn, ServiceLinkedRoleARN: in.ServiceLinkedRoleARN,
 		MaxInstanceLifetime: in.MaxInstanceLifetime, CapacityRebalance: in.CapacityRebalance, Context: in.Context, DesiredCapacityType: in.DesiredCapacityType,
-		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy,
+		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy, AvailabilityZoneIds: in.AvailabilityZoneIds,
 		AvailabilityZoneDistribution: in.AvailabilityZoneDistribution, CapacityReservationSpecification: in.CapacityReservationSpecification,
 	}
 }
@@ -175,8 +174,8 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 	if err := checkSettings(g, in); err != nil {
 		return err
 	}
-	if len(in.AvailabilityZones) > 0 || ptr.Val(in.VPCZoneIdentifier) != "" {
-		if g.Subnets, g.Zones, err = where(c, in.AvailabilityZones, ptr.Val(in.VPCZoneIdentifier)); err != nil {
+	if namesLocation(in) {
+		if g.Subnets, g.Zones, err = locationOf(c, in); err != nil {
 			return err
 		}
 	}
@@ -259,37 +258,6 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 	return nil
 }
 
-// splitSubnets returns the ids in a VPCZoneIdentifier.
-func splitSubnets(identifier string) []string {
-	return strings.FieldsFunc(identifier, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
-}
-
-// where reads the subnets or zones in which a group has its instances.
-func where(c *action.Call, said []string, identifier string) (subnets, zones []string, err error) {
-	for _, id := range splitSubnets(identifier) {
-		s := store.Subnets.Get(c, id)
-		if s == nil || !s.OwnedBy(c.Account, c.Region) {
-			return nil, nil, invalid("The subnet ID '%s' does not exist", apierr.Clip(id))
-		}
-		if len(subnets) > 0 && store.Subnets.Get(c, subnets[0]).VPC != s.VPC {
-			return nil, nil, invalid("The subnets must all be of one VPC.")
-		}
-		if !slices.Contains(subnets, id) {
-			subnets = append(subnets, id)
-		}
-		if !slices.Contains(zones, s.Zone) {
-			zones = append(zones, s.Zone)
-		}
-	}
-	slices.Sort(zones)
-	if len(subnets) == 0 {
-		zones = slices.Compact(slices.Sorted(slices.Values(said)))
-	} else if len(said) > 0 && !slices.Equal(zones, slices.Compact(slices.Sorted(slices.Values(said)))) {
-		return nil, nil, invalid("The availability zones of the specified subnets and the Auto Scaling group do not match")
-	}
-	return subnets, zones, nil
-}
-
 func setDesired(c *action.Call, in *autoscaling.SetDesiredCapacityType) (*autoscaling.SetDesiredCapacityResult, error) {
 	g, err := changing(c, *in.AutoScalingGroupName)
 	if err != nil {
@@ -366,12 +334,12 @@ func describeGroups(c *action.Call, in *autoscaling.AutoScalingGroupNamesType) (
 	}
 	out := &autoscaling.AutoScalingGroupsType{AutoScalingGroups: []*autoscaling.AutoScalingGroup{}, NextToken: next}
 	for _, g := range rows {
-		out.AutoScalingGroups = append(out.AutoScalingGroups, toGroup(c, g))
+		out.AutoScalingGroups = append(out.AutoScalingGroups, toGroup(c, g, ptr.Or(in.IncludeInstances, true)))
 	}
 	return out, nil
 }
 
-func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGroup {
+func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autoscaling.AutoScalingGroup {
 	out := &autoscaling.AutoScalingGroup{
 		AutoScalingGroupName: &g.Name, AutoScalingGroupARN: new(groupARN(g)), CreatedTime: &g.Created,
 		MinSize: &g.Min, MaxSize: &g.Max, DesiredCapacity: &g.Desired, DefaultCooldown: &g.Cooldown,
@@ -381,6 +349,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
 		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
 		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
+		AvailabilityZoneIds:              kit.Map(g.Zones, model.ZoneID),
 		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, defaultRole(g))),
 	}
 	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
@@ -407,6 +376,9 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 	if out.WarmPoolConfiguration = toPool(g.Pool); out.WarmPoolConfiguration != nil {
 		out.WarmPoolSize = new(int64(store.ScalingInstances.Count(r, "group", g.ID) - len(out.Instances)))
 	}
+	if !withInstances {
+		out.Instances = nil
+	}
 	if g.Maintenance.Max > 0 {
 		out.InstanceMaintenancePolicy = &autoscaling.InstanceMaintenancePolicy{MinHealthyPercentage: &g.Maintenance.Min, MaxHealthyPercentage: &g.Maintenance.Max}
 	}
@@ -426,6 +398,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup) *autoscaling.AutoScalingGrou
 func toInstance(m *model.ScalingInstance) *autoscaling.Instance {
 	i := &autoscaling.Instance{
 		InstanceId: &m.ID, InstanceType: &m.Type, AvailabilityZone: &m.Zone, LifecycleState: new(string(m.State)), HealthStatus: new(health(m)), ProtectedFromScaleIn: &m.Protected,
+		AvailabilityZoneId: new(model.ZoneID(m.Zone)),
 	}
 	if i.LaunchTemplate, i.LaunchConfigurationName = toSource(m.Launch); m.Weight > 0 {
 		i.WeightedCapacity = new(strconv.Itoa(m.Weight))

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	gen "github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -137,4 +138,58 @@ func TestNetworkInterfaces(t *testing.T) {
 	if *g.LaunchTemplate.Version != "$Latest" || *g.Instances[0].LaunchTemplate.Version != "2" || *g.VPCZoneIdentifier != subnet {
 		t.Errorf("the group has %s, its instance %s", *g.LaunchTemplate.Version, *g.Instances[0].LaunchTemplate.Version)
 	}
+}
+
+func TestZoneIDs(t *testing.T) {
+	c := newCloud(t)
+	const group, id = "AutoScalingGroupName=web", "&AvailabilityZoneIds.member.1="
+	c.ok("autoscaling", "CreateAutoScalingGroup", group+"&LaunchTemplate.LaunchTemplateName=web&MinSize=2&MaxSize=2"+id+"euc1-az2")
+	c.want("a=0 b=2 serving=2")
+	if g := c.group("web"); fmt.Sprint(g.AvailabilityZoneIds) != "[euc1-az2]" || *g.Instances[0].AvailabilityZoneId != "euc1-az2" {
+		t.Errorf("the group has the zone ids %v, and its instance %s", g.AvailabilityZoneIds, *g.Instances[0].AvailabilityZoneId)
+	}
+	c.refused("ValidationError", "euc1-az9", "UpdateAutoScalingGroup", group+id+"euc1-az9")
+	c.refused("ValidationError", "not both", "UpdateAutoScalingGroup", group+id+"euc1-az1&AvailabilityZones.member.1="+zoneA)
+	c.ok("autoscaling", "UpdateAutoScalingGroup", group+id+"euc1-az1")
+	if zones := c.group("web").AvailabilityZones; len(zones) != 1 || zones[0] != zoneA {
+		t.Errorf("the updated group has the zones %v", zones)
+	}
+}
+
+func TestIncludeInstances(t *testing.T) {
+	c := newCloud(t)
+	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=2&MaxSize=2")
+	c.settle()
+	for form, want := range map[string]int{"": 2, "IncludeInstances=true": 2, "IncludeInstances=false": 0} {
+		g := c.ok("autoscaling", "DescribeAutoScalingGroups", form).(*gen.AutoScalingGroupsType).AutoScalingGroups[0]
+		if len(g.Instances) != want {
+			t.Errorf("%q: got %d instances, want %d", form, len(g.Instances), want)
+		}
+	}
+}
+
+func TestActivityFilters(t *testing.T) {
+	c := newCloud(t)
+	c.host("host-b", zoneB, 0)
+	c.ok("autoscaling", "CreateAutoScalingGroup", web+"&MinSize=2&MaxSize=2")
+	c.settle()
+	filter := func(n int, name, value string) string {
+		return fmt.Sprintf("&Filters.member.%d.Name=%s&Filters.member.%[1]d.Values.member.1=%[3]s", n, name, value)
+	}
+	const past, future = "2000-01-01T00:00:00Z", "2100-01-01T00:00:00Z"
+	newest := c.activities("web")[0].StartTime.UTC().Format("2006-01-02T15:04:05.000Z")
+	for form, want := range map[string]int{
+		filter(1, "Status", "Failed"):                                              1,
+		filter(1, "StartTimeLowerBound", future):                                   0,
+		filter(1, "StartTimeUpperBound", past):                                     0,
+		filter(1, "StartTimeUpperBound", newest):                                   3,
+		filter(1, "StartTimeLowerBound", past) + filter(2, "Status", "Successful"): 2,
+	} {
+		got := c.ok("autoscaling", "DescribeScalingActivities", "AutoScalingGroupName=web"+form).(*gen.ActivitiesType).Activities
+		if len(got) != want {
+			t.Errorf("%s: got %d activities, want %d", form, len(got), want)
+		}
+	}
+	c.refused("ValidationError", "Color", "DescribeScalingActivities", filter(1, "Color", "red"))
+	c.refused("ValidationError", "one time", "DescribeScalingActivities", filter(1, "StartTimeLowerBound", "today"))
 }

@@ -49,6 +49,7 @@ func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstance
 		d := &autoscaling.AutoScalingInstanceDetails{
 			InstanceId: &m.ID, InstanceType: &m.Type, AutoScalingGroupName: &store.ScalingGroups.Get(c, m.Group).Name, AvailabilityZone: &m.Zone,
 			LifecycleState: new(string(m.State)), HealthStatus: new(strings.ToUpper(health(m))), ProtectedFromScaleIn: &m.Protected, WeightedCapacity: toInstance(m).WeightedCapacity,
+			AvailabilityZoneId: new(model.ZoneID(m.Zone)),
 		}
 		d.LaunchTemplate, d.LaunchConfigurationName = toSource(m.Launch)
 		out.AutoScalingInstances = append(out.AutoScalingInstances, d)

@@ -388,7 +388,12 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				}
 			}
 		case "AvailabilityZoneIds":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "LoadBalancerNames":
 			v.LoadBalancerNames = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -993,7 +998,12 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 		case "NextToken":
 			v.NextToken = d.Text(k)
 		case "Filters":
-			d.Refuse(k, "false", "0")
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -2748,7 +2758,12 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				}
 			}
 		case "AvailabilityZoneIds":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "HealthCheckType":
 			v.HealthCheckType = d.Text(k)
 			d.Length(k, v.HealthCheckType, 1, 32)

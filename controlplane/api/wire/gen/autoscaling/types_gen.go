@@ -281,6 +281,7 @@ type CreateAutoScalingGroupType struct {
 	DesiredCapacity                  *int64
 	DefaultCooldown                  *int64
 	AvailabilityZones                []string
+	AvailabilityZoneIds              []string
 	LoadBalancerNames                []string
 	TargetGroupARNs                  []string
 	HealthCheckType                  *string
@@ -528,6 +529,7 @@ type DescribeScalingActivitiesType struct {
 	IncludeDeletedGroups *bool
 	MaxRecords           *int64
 	NextToken            *string
+	Filters              []*Filter
 }
 
 // DescribeScalingProcessTypesRequest is the structure of that name in the model.
@@ -1429,6 +1431,7 @@ type UpdateAutoScalingGroupType struct {
 	DesiredCapacity                  *int64
 	DefaultCooldown                  *int64
 	AvailabilityZones                []string
+	AvailabilityZoneIds              []string
 	HealthCheckType                  *string
 	HealthCheckGracePeriod           *int64
 	PlacementGroup                   *string
