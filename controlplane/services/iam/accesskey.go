@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -28,15 +29,8 @@ const root = "root"
 
 // holder returns whose keys a request is about: the caller's, if it names nobody.
 func holder(c *action.Call, name *string) (string, error) {
-	if name != nil {
-		i, err := users.get(c, *name)
-		if err != nil {
-			return "", err
-		}
-		return i.Name, nil
-	}
-	i, err := self(c)
-	if err != nil || i == nil {
+	i, err := userOrSelf(c, name)
+	if i == nil {
 		return root, err
 	}
 	return i.Name, nil
@@ -94,69 +88,54 @@ func listAccessKeys(c *action.Call, in *iam.ListAccessKeysRequest) (*iam.ListAcc
 		return nil, err
 	}
 	rows, truncated, next, err := page(c, "keys"+user, in.Marker, in.MaxItems, keysOf(c, user), func(k *model.AccessKey) string { return k.ID })
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListAccessKeysResponse{IsTruncated: truncated, Marker: next, AccessKeyMetadata: mapped(rows, func(k *model.AccessKey) *iam.AccessKeyMetadata {
+	keys := kit.Map(rows, func(k *model.AccessKey) *iam.AccessKeyMetadata {
 		return &iam.AccessKeyMetadata{UserName: keyUser(k), AccessKeyId: &k.ID, Status: statusOf(k), CreateDate: &k.Created}
-	})}, nil
+	})
+	return &iam.ListAccessKeysResponse{AccessKeyMetadata: keys, IsTruncated: truncated, Marker: next}, err
 }
 
-// findKey returns a key that a request names, and whether its holder would have none left that
-// is active without it.
-func findKey(c *action.Call, name *string, id string) (k *model.AccessKey, last bool, err error) {
+// findKey returns the key that a request names. If the request ends the key's use, the key must not be the last active
+// key of the account's root, because nobody could undo that.
+func findKey(c *action.Call, name *string, id string, ending bool) (*model.AccessKey, error) {
+	if !c.Knows(2) { // older servers take inactive keys for active ones
+		return nil, store.ErrUpgrading
+	}
 	user, err := holder(c, name)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	all := keysOf(c, user)
 	at := slices.IndexFunc(all, func(k *model.AccessKey) bool { return k.ID == id })
 	if at < 0 {
-		return nil, false, noSuchEntity("The Access Key with id %s cannot be found.", id)
+		return nil, noSuchEntity("The Access Key with id %s cannot be found.", id)
 	}
-	others := slices.ContainsFunc(all, func(k *model.AccessKey) bool { return k.ID != id && !k.Inactive })
-	return all[at], !others && !all[at].Inactive, nil
-}
-
-// keepsOut refuses to take an account's last own key: nobody could undo it.
-func keepsOut(k *model.AccessKey, last bool) error {
-	if last && k.User == root {
-		return conflict("This is the last active key of the account itself. Create another one first, with create-access-key.")
+	othersActive := slices.ContainsFunc(all, func(k *model.AccessKey) bool { return k.ID != id && !k.Inactive })
+	if ending && user == root && !othersActive && !all[at].Inactive {
+		return nil, conflict("This is the last active key of the account itself. Create another one first, with create-access-key.")
 	}
-	return nil
+	return all[at], nil
 }
 
 func updateAccessKey(c *action.Call, in *iam.UpdateAccessKeyRequest) (*iam.UpdateAccessKeyResult, error) {
-	if !c.Knows(2) { // older servers take inactive keys for active ones
-		return nil, store.ErrUpgrading
-	}
-	old, last, err := findKey(c, in.UserName, *in.AccessKeyId)
+	inactive := *in.Status == "Inactive"
+	old, err := findKey(c, in.UserName, *in.AccessKeyId, inactive)
 	if err != nil {
 		return nil, err
 	}
 	k := *old
-	k.Inactive = *in.Status == "Inactive"
-	if err := keepsOut(old, last && k.Inactive); err != nil {
-		return nil, err
-	}
-	return done[iam.UpdateAccessKeyResult](store.AccessKeys.Put(c.Tx, &k))
+	k.Inactive = inactive
+	return nil, store.AccessKeys.Put(c.Tx, &k)
 }
 
 func deleteAccessKey(c *action.Call, in *iam.DeleteAccessKeyRequest) (*iam.DeleteAccessKeyResult, error) {
-	if !c.Knows(2) {
-		return nil, store.ErrUpgrading
-	}
-	k, last, err := findKey(c, in.UserName, *in.AccessKeyId)
+	k, err := findKey(c, in.UserName, *in.AccessKeyId, true)
 	if err != nil {
-		return nil, err
-	}
-	if err := keepsOut(k, last); err != nil {
 		return nil, err
 	}
 	if k.User == root {
 		ended := *k
 		ended.Inactive, ended.Ended = true, true
-		return done[iam.DeleteAccessKeyResult](store.AccessKeys.Put(c.Tx, &ended))
+		return nil, store.AccessKeys.Put(c.Tx, &ended)
 	}
-	return done[iam.DeleteAccessKeyResult](store.AccessKeys.Delete(c.Tx, k.ID))
+	return nil, store.AccessKeys.Delete(c.Tx, k.ID)
 }

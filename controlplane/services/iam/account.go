@@ -1,15 +1,14 @@
 package iam
 
 import (
-	"errors"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -43,9 +42,8 @@ func getAccountSummary(c *action.Call, _ *iam.GetAccountSummaryRequest) (*iam.Ge
 		}
 		return 0
 	}
-	devices, used := int64(0), int64(0)
-	for d := range store.MFADevices.Prefix(c.Tx, "id", serial(c.Account, "/", "")) {
-		devices += present(true)
+	virtual, used := accountDevices(c), int64(0)
+	for _, d := range virtual {
 		used += present(d.Holder != "")
 	}
 	return &iam.GetAccountSummaryResponse{SummaryMap: map[string]int64{
@@ -56,9 +54,16 @@ func getAccountSummary(c *action.Call, _ *iam.GetAccountSummaryRequest) (*iam.Ge
 		"PolicySizeQuota": maxManagedSize, "UserPolicySizeQuota": maxUserSize, "GroupPolicySizeQuota": maxGroupSize, "RolePolicySizeQuota": maxRoleSize, "AssumeRolePolicySizeQuota": maxTrustSize,
 		"AttachedPoliciesPerUserQuota": maxAttached, "AttachedPoliciesPerGroupQuota": maxAttached, "AttachedPoliciesPerRoleQuota": maxAttached,
 		"GroupsPerUserQuota": maxGroupsOfUser, "AccessKeysPerUserQuota": maxKeys, "AccountAccessKeysPresent": present(len(keysOf(c, root)) > 0),
-		"AccountPasswordPresent": present(loginOf(c.Tx, c.Account, root) != nil), "AccountMFAEnabled": present(len(devicesOf(c.Tx, c.Account, root)) > 0), "MFADevices": devices, "MFADevicesInUse": used,
-		"Providers": int64(number(c, store.OIDCProviders, issuerARN(c.Account, ""))),
+		"AccountPasswordPresent": present(loginOf(c.Tx, c.Account, root) != nil), "AccountMFAEnabled": present(len(devicesOf(c.Tx, c.Account, root)) > 0),
+		"MFADevices": int64(len(virtual)), "MFADevicesInUse": used, "Providers": int64(len(issuersOf(c))),
 	}}, nil
+}
+
+func findAccount(c *action.Call, id string) (*model.Account, error) {
+	if a := store.Accounts.Get(c, id); a != nil {
+		return a, nil
+	}
+	return nil, noSuchEntity("The account %s cannot be found.", id)
 }
 
 var aliasForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9]|-[a-z0-9])*$`)
@@ -70,17 +75,11 @@ func createAlias(c *action.Call, in *iam.CreateAccountAliasRequest) (*iam.Create
 	if !aliasForm.MatchString(*in.AccountAlias) {
 		return nil, invalid("An account's alias has lower-case letters, digits, and single dashes between them.")
 	}
-	old := store.Accounts.Get(c.Tx, c.Account)
-	if old == nil {
-		return nil, noSuchEntity("The account %s cannot be found.", c.Account)
-	}
-	a := *old
-	a.Alias = *in.AccountAlias
-	err := store.Accounts.Put(c.Tx, &a)
-	if errors.Is(err, store.ErrExists) {
-		return nil, exists("The account alias %s already exists.", a.Alias)
-	}
-	return done[iam.CreateAccountAliasResult](err)
+	err := accounts.change(c, c.Account, func(a *model.Account) error {
+		a.Alias = *in.AccountAlias
+		return nil
+	})
+	return nil, existsAs(err, "The account alias %s already exists.", *in.AccountAlias)
 }
 
 func deleteAlias(c *action.Call, in *iam.DeleteAccountAliasRequest) (*iam.DeleteAccountAliasResult, error) {
@@ -90,11 +89,11 @@ func deleteAlias(c *action.Call, in *iam.DeleteAccountAliasRequest) (*iam.Delete
 	}
 	a := *old
 	a.Alias = ""
-	return done[iam.DeleteAccountAliasResult](store.Accounts.Put(c.Tx, &a))
+	return nil, store.Accounts.Put(c.Tx, &a)
 }
 
 func policyDetails(i *model.Identity) []*iam.PolicyDetail {
-	return mapped(i.Inline, func(p model.InlinePolicy) *iam.PolicyDetail {
+	return kit.Map(i.Inline, func(p model.InlinePolicy) *iam.PolicyDetail {
 		return &iam.PolicyDetail{PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}
 	})
 }
@@ -127,7 +126,6 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b entry) int { return strings.Compare(a.key, b.key) })
 	rows, truncated, next, err := page(c, "GetAccountAuthorizationDetails", in.Marker, in.MaxItems, all, func(e entry) string { return e.key })
 	if err != nil {
 		return nil, err
@@ -140,17 +138,16 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 			out.Policies = append(out.Policies, policyDetail(c, e.policy))
 		case i.Kind == model.IAMUser:
 			out.UserDetailList = append(out.UserDetailList, &iam.UserDetail{UserName: &i.Name, UserId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
-				UserPolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), GroupList: mapped(groupsOf(c.Tx, i), func(g *model.Identity) string { return g.Name })})
+				UserPolicyList: policyDetails(i), AttachedManagedPolicies: kit.Map(i.Attached, attachedPolicy),
+				GroupList: kit.Map(groupsOf(c.Tx, i), func(g *model.Identity) string { return g.Name })})
 		case i.Kind == model.IAMGroup:
 			out.GroupDetailList = append(out.GroupDetailList, &iam.GroupDetail{GroupName: &i.Name, GroupId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created,
-				GroupPolicyList: policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy)})
+				GroupPolicyList: policyDetails(i), AttachedManagedPolicies: kit.Map(i.Attached, attachedPolicy)})
 		default:
 			d := &iam.RoleDetail{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
 				AssumeRolePolicyDocument: encoded(ShowPolicy(c, policy.Trust, i.Role.Trust)),
-				RolePolicyList:           policyDetails(i), AttachedManagedPolicies: mapped(i.Attached, attachedPolicy), InstanceProfileList: []*iam.InstanceProfile{}}
-			for p := range store.InstanceProfiles.By(c.Tx, "role", i.ID) {
-				d.InstanceProfileList = append(d.InstanceProfileList, profileOf(c, p))
-			}
+				RolePolicyList:           policyDetails(i), AttachedManagedPolicies: kit.Map(i.Attached, attachedPolicy),
+				InstanceProfileList: profileList(c, slices.Collect(store.InstanceProfiles.By(c, "role", i.ID)))}
 			out.RoleDetailList = append(out.RoleDetailList, d)
 		}
 	}
@@ -161,5 +158,5 @@ func policyDetail(c *action.Call, p *model.ManagedPolicy) *iam.ManagedPolicyDeta
 	o := policyOf(c, p)
 	return &iam.ManagedPolicyDetail{PolicyName: o.PolicyName, PolicyId: o.PolicyId, Arn: o.Arn, Path: o.Path, DefaultVersionId: o.DefaultVersionId, AttachmentCount: o.AttachmentCount,
 		PermissionsBoundaryUsageCount: o.PermissionsBoundaryUsageCount, IsAttachable: o.IsAttachable, Description: o.Description, CreateDate: o.CreateDate, UpdateDate: o.UpdateDate,
-		PolicyVersionList: mapped(p.Versions, func(v model.PolicyVersion) *iam.PolicyVersion { return versionOf(p, &v, true) })}
+		PolicyVersionList: kit.Map(p.Versions, func(v model.PolicyVersion) *iam.PolicyVersion { return versionOf(p, &v, true) })}
 }

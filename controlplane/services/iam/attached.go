@@ -7,28 +7,29 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
 func registerAttached(r *registry) {
 	wire.Handle(r, writes("AttachUserPolicy", "user"), func(c *action.Call, in *iam.AttachUserPolicyRequest) (*iam.AttachUserPolicyResult, error) {
-		return done[iam.AttachUserPolicyResult](users.attach(c, *in.UserName, *in.PolicyArn))
+		return nil, users.attach(c, *in.UserName, *in.PolicyArn)
 	})
 	wire.Handle(r, writes("AttachGroupPolicy", "group"), func(c *action.Call, in *iam.AttachGroupPolicyRequest) (*iam.AttachGroupPolicyResult, error) {
-		return done[iam.AttachGroupPolicyResult](groups.attach(c, *in.GroupName, *in.PolicyArn))
+		return nil, groups.attach(c, *in.GroupName, *in.PolicyArn)
 	})
 	wire.Handle(r, writes("AttachRolePolicy", "role"), func(c *action.Call, in *iam.AttachRolePolicyRequest) (*iam.AttachRolePolicyResult, error) {
-		return done[iam.AttachRolePolicyResult](roles.attach(c, *in.RoleName, *in.PolicyArn))
+		return nil, roles.attach(c, *in.RoleName, *in.PolicyArn)
 	})
 	wire.Handle(r, writes("DetachUserPolicy", "user"), func(c *action.Call, in *iam.DetachUserPolicyRequest) (*iam.DetachUserPolicyResult, error) {
-		return done[iam.DetachUserPolicyResult](users.detach(c, *in.UserName, *in.PolicyArn))
+		return nil, users.detach(c, *in.UserName, *in.PolicyArn)
 	})
 	wire.Handle(r, writes("DetachGroupPolicy", "group"), func(c *action.Call, in *iam.DetachGroupPolicyRequest) (*iam.DetachGroupPolicyResult, error) {
-		return done[iam.DetachGroupPolicyResult](groups.detach(c, *in.GroupName, *in.PolicyArn))
+		return nil, groups.detach(c, *in.GroupName, *in.PolicyArn)
 	})
 	wire.Handle(r, writes("DetachRolePolicy", "role"), func(c *action.Call, in *iam.DetachRolePolicyRequest) (*iam.DetachRolePolicyResult, error) {
-		return done[iam.DetachRolePolicyResult](roles.detach(c, *in.RoleName, *in.PolicyArn))
+		return nil, roles.detach(c, *in.RoleName, *in.PolicyArn)
 	})
 	wire.Handle(r, reads("ListAttachedUserPolicies", "user"), func(c *action.Call, in *iam.ListAttachedUserPoliciesRequest) (*iam.ListAttachedUserPoliciesResponse, error) {
 		rows, truncated, next, err := users.attached(c, *in.UserName, in.PathPrefix, in.Marker, in.MaxItems)
@@ -53,7 +54,7 @@ func (k kind) attach(c *action.Call, name, arn string) error {
 			return nil
 		}
 		i.Attached = added(i.Attached, arn)
-		return limit("PoliciesPer"+strings.ToUpper(k.says[:1])+k.says[1:], len(i.Attached)-1, maxAttached)
+		return limit("PoliciesPer"+k.title(), len(i.Attached)-1, maxAttached)
 	})
 }
 
@@ -89,7 +90,7 @@ func (k kind) attached(c *action.Call, name string, path, marker *string, items 
 		return !strings.HasPrefix(at, ptr.Val(path))
 	})
 	rows, truncated, next, err := page(c, "attached"+i.ID, marker, items, arns, same)
-	return mapped(rows, attachedPolicy), truncated, next, err
+	return kit.Map(rows, attachedPolicy), truncated, next, err
 }
 
 func registerBoundaries(r *registry) {
@@ -101,22 +102,22 @@ func registerBoundaries(r *registry) {
 		}
 		return k.change(c, name, func(i *model.Identity) error {
 			if arn == "" && i.Boundary == "" {
-				return noSuchEntity("The %s %s has no permissions boundary.", k.says, i.Name)
+				return noSuchEntity("The %s %s has no permissions boundary.", k.name, i.Name)
 			}
 			i.Boundary = arn
 			return nil
 		})
 	}
 	wire.Handle(r, writes("PutUserPermissionsBoundary", "user"), func(c *action.Call, in *iam.PutUserPermissionsBoundaryRequest) (*iam.PutUserPermissionsBoundaryResult, error) {
-		return done[iam.PutUserPermissionsBoundaryResult](set(c, users, *in.UserName, *in.PermissionsBoundary))
+		return nil, set(c, users, *in.UserName, *in.PermissionsBoundary)
 	})
 	wire.Handle(r, writes("PutRolePermissionsBoundary", "role"), func(c *action.Call, in *iam.PutRolePermissionsBoundaryRequest) (*iam.PutRolePermissionsBoundaryResult, error) {
-		return done[iam.PutRolePermissionsBoundaryResult](set(c, roles, *in.RoleName, *in.PermissionsBoundary))
+		return nil, set(c, roles, *in.RoleName, *in.PermissionsBoundary)
 	})
 	wire.Handle(r, writes("DeleteUserPermissionsBoundary", "user"), func(c *action.Call, in *iam.DeleteUserPermissionsBoundaryRequest) (*iam.DeleteUserPermissionsBoundaryResult, error) {
-		return done[iam.DeleteUserPermissionsBoundaryResult](set(c, users, *in.UserName, ""))
+		return nil, set(c, users, *in.UserName, "")
 	})
 	wire.Handle(r, writes("DeleteRolePermissionsBoundary", "role"), func(c *action.Call, in *iam.DeleteRolePermissionsBoundaryRequest) (*iam.DeleteRolePermissionsBoundaryResult, error) {
-		return done[iam.DeleteRolePermissionsBoundaryResult](set(c, roles, *in.RoleName, ""))
+		return nil, set(c, roles, *in.RoleName, "")
 	})
 }

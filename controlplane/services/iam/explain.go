@@ -1,6 +1,7 @@
 package iam
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -78,9 +80,7 @@ func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call)
 	}
 	out.Decision, out.Conditions = v.Effect.String(), v.context
 	out.Policies = keysFor(v.policies, c.Account, about.Action)
-	if out.Because == "" {
-		out.Because = v.Decision.String()
-	}
+	out.Because = cmp.Or(out.Because, v.Decision.String())
 	for _, m := range v.By {
 		out.Statements = append(out.Statements, ExplainedPart{Policy: m.Policy, Sort: string(m.Sort), Statement: m.Statement.Index + 1, Sid: m.Statement.Sid, Line: m.Statement.Start.Line, Effect: effectOf(v.Effect)})
 	}
@@ -126,7 +126,7 @@ func callerNamed(r store.Reader, name string) (*action.Identity, error) {
 	case len(found) == 0:
 		return nil, noSuchEntity("Nobody is called %s: the ARN of a user, a role or an account's root is wanted, the id of an access key, or a user's name.", strconv.Quote(name))
 	case len(found) > 1:
-		arns := mapped(found, (*model.Identity).ARN)
+		arns := kit.Map(found, (*model.Identity).ARN)
 		slices.Sort(arns)
 		return nil, apierr.New("InvalidParameterValue", "%d are called %q: choose by ARN: %s", len(found), name, strings.Join(arns, ", "))
 	case found[0].Kind == model.IAMRole:
@@ -137,10 +137,7 @@ func callerNamed(r store.Reader, name string) (*action.Identity, error) {
 
 // roleIdentity is a session of a role, which need not be there.
 func roleIdentity(i *model.Identity, session string) *action.Identity {
-	if session == "" {
-		session = "explained"
-	}
-	return &action.Identity{Account: i.Account, Session: &action.Session{Role: i.ID, RoleName: i.Name, Name: session}}
+	return &action.Identity{Account: i.Account, Session: &action.Session{Role: i.ID, RoleName: i.Name, Name: cmp.Or(session, "explained")}}
 }
 
 // ResourceNamed returns something of IAM as policies see it.

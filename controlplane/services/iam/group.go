@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -16,7 +17,7 @@ func registerGroups(r *registry) {
 	wire.Handle(r, reads("GetGroup", "group"), getGroup)
 	wire.Handle(r, reads("ListGroups", "group"), listGroups)
 	wire.Handle(r, writes("UpdateGroup", "group"), func(c *action.Call, in *iam.UpdateGroupRequest) (*iam.UpdateGroupResult, error) {
-		return done[iam.UpdateGroupResult](groups.rename(c, *in.GroupName, in.NewGroupName, in.NewPath))
+		return nil, groups.rename(c, *in.GroupName, in.NewGroupName, in.NewPath)
 	})
 	wire.Handle(r, writes("DeleteGroup", "group"), deleteGroup)
 	wire.Handle(r, writes("AddUserToGroup", "group"), addUserToGroup)
@@ -36,40 +37,28 @@ func createGroup(c *action.Call, in *iam.CreateGroupRequest) (*iam.CreateGroupRe
 	return &iam.CreateGroupResponse{Group: groupOf(i)}, nil
 }
 
-// members returns a group's users in the order of their names.
-func members(c *action.Call, group *model.Identity) []*model.Identity {
-	out := slices.Collect(store.Identities.By(c.Tx, "group", group.ID))
-	slices.SortFunc(out, func(a, b *model.Identity) int { return strings.Compare(nameOf(a), nameOf(b)) })
-	return out
-}
-
 func getGroup(c *action.Call, in *iam.GetGroupRequest) (*iam.GetGroupResponse, error) {
 	i, err := groups.get(c, *in.GroupName)
 	if err != nil {
 		return nil, err
 	}
-	rows, truncated, next, err := page(c, "GetGroup", in.Marker, in.MaxItems, members(c, i), nameOf)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.GetGroupResponse{Group: groupOf(i), Users: mapped(rows, listedUser), IsTruncated: truncated, Marker: next}, nil
+	members := slices.Collect(store.Identities.By(c.Tx, "group", i.ID))
+	rows, truncated, next, err := page(c, "GetGroup", in.Marker, in.MaxItems, members, nameOf)
+	return &iam.GetGroupResponse{Group: groupOf(i), Users: kit.Map(rows, listedUser), IsTruncated: truncated, Marker: next}, err
 }
 
 func listGroups(c *action.Call, in *iam.ListGroupsRequest) (*iam.ListGroupsResponse, error) {
 	rows, truncated, next, err := page(c, "ListGroups", in.Marker, in.MaxItems, groups.list(c, in.PathPrefix), nameOf)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListGroupsResponse{Groups: mapped(rows, groupOf), IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListGroupsResponse{Groups: kit.Map(rows, groupOf), IsTruncated: truncated, Marker: next}, err
 }
 
 func deleteGroup(c *action.Call, in *iam.DeleteGroupRequest) (*iam.DeleteGroupResult, error) {
-	return done[iam.DeleteGroupResult](groups.remove(c, *in.GroupName, func(i *model.Identity) error {
+	return nil, groups.remove(c, *in.GroupName, func(i *model.Identity) error {
 		if store.Identities.Has(c.Tx, "group", i.ID) {
 			return conflict("Cannot delete entity, must remove users from group first.")
 		}
 		return nil
-	}))
+	})
 }
 
 func addUserToGroup(c *action.Call, in *iam.AddUserToGroupRequest) (*iam.AddUserToGroupResult, error) {
@@ -77,13 +66,13 @@ func addUserToGroup(c *action.Call, in *iam.AddUserToGroupRequest) (*iam.AddUser
 	if err != nil {
 		return nil, err
 	}
-	return done[iam.AddUserToGroupResult](users.change(c, *in.UserName, func(u *model.Identity) error {
+	return nil, users.change(c, *in.UserName, func(u *model.Identity) error {
 		if slices.Contains(u.Groups, group.ID) {
 			return nil
 		}
 		u.Groups = added(u.Groups, group.ID)
 		return limit("GroupsPerUser", len(u.Groups)-1, maxGroupsOfUser)
-	}))
+	})
 }
 
 func removeUserFromGroup(c *action.Call, in *iam.RemoveUserFromGroupRequest) (*iam.RemoveUserFromGroupResult, error) {
@@ -91,13 +80,13 @@ func removeUserFromGroup(c *action.Call, in *iam.RemoveUserFromGroupRequest) (*i
 	if err != nil {
 		return nil, err
 	}
-	return done[iam.RemoveUserFromGroupResult](users.change(c, *in.UserName, func(u *model.Identity) error {
+	return nil, users.change(c, *in.UserName, func(u *model.Identity) error {
 		if !slices.Contains(u.Groups, group.ID) {
 			return noSuchEntity("The user with name %s is not in the group %s.", u.Name, group.Name)
 		}
 		u.Groups = without(u.Groups, group.ID)
 		return nil
-	}))
+	})
 }
 
 // groupsOf returns a user's groups in the order of their names.
@@ -117,8 +106,5 @@ func listGroupsForUser(c *action.Call, in *iam.ListGroupsForUserRequest) (*iam.L
 		return nil, err
 	}
 	rows, truncated, next, err := page(c, "ListGroupsForUser", in.Marker, in.MaxItems, groupsOf(c.Tx, u), nameOf)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListGroupsForUserResponse{Groups: mapped(rows, groupOf), IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListGroupsForUserResponse{Groups: kit.Map(rows, groupOf), IsTruncated: truncated, Marker: next}, err
 }

@@ -3,8 +3,10 @@
 package iam
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/base32"
+	"errors"
 	"net/http"
 	"regexp"
 	"slices"
@@ -14,6 +16,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -69,14 +73,6 @@ func writes(name, resource string) wire.Spec {
 	s := reads(name, resource)
 	s.Mutates = true
 	return s
-}
-
-// done is the answer of actions that have nothing to say.
-func done[T any](err error) (*T, error) {
-	if err != nil {
-		return nil, err
-	}
-	return new(T), nil
 }
 
 // newID returns a unique id: four letters for what it names, and 17 more characters.
@@ -142,21 +138,28 @@ func checkPath(path *string) (string, error) {
 	return p, nil
 }
 
-var pager = kit.Pager{Max: 1000, Default: 100, Invalid: "ValidationError"}
-
-// page returns the part of a list that a request asks for, which is never nil. The list is in the order of key.
-func page[T any](c *action.Call, name string, marker *string, items *int64, all []T, key func(T) string) ([]T, *bool, *string, error) {
-	rows, next, err := kit.Page(c, pager, items, marker, kit.Listing[T]{Name: "iam" + name, Rows: slices.Values(all), Key: key})
-	return append([]T{}, rows...), new(next != nil), next, err
+// checkNew checks the name, path and tags of a new resource, and returns the path and tags to store.
+func checkNew(parameter, name string, path *string, tags []wire.Tag) (string, model.Tags, error) {
+	storedPath, pathErr := checkPath(path)
+	storedTags, tagsErr := withTags(nil, tags)
+	return storedPath, storedTags, cmp.Or(checkName(parameter, name), pathErr, tagsErr)
 }
 
-// mapped converts a list for an answer; it is never nil.
-func mapped[A, B any](in []A, to func(A) B) []B {
-	out := make([]B, 0, len(in))
-	for _, a := range in {
-		out = append(out, to(a))
+// existsAs replaces the store's error for a duplicate name by IAM's.
+func existsAs(err error, format string, args ...any) error {
+	if errors.Is(err, store.ErrExists) {
+		return exists(format, args...)
 	}
-	return out
+	return err
+}
+
+var pager = kit.Pager{Max: 1000, Default: 100, Invalid: "ValidationError"}
+
+// page sorts a list by key and returns the part that a request asks for, which is never nil.
+func page[T any](c *action.Call, name string, marker *string, items *int64, all []T, key func(T) string) ([]T, *bool, *string, error) {
+	sorted := slices.SortedFunc(slices.Values(all), func(a, b T) int { return strings.Compare(key(a), key(b)) })
+	rows, next, err := kit.Page(c, pager, items, marker, kit.Listing[T]{Name: "iam" + name, Rows: slices.Values(sorted), Key: key})
+	return append([]T{}, rows...), new(next != nil), next, err
 }
 
 func same(s string) string { return s }

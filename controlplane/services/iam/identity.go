@@ -1,7 +1,7 @@
 package iam
 
 import (
-	"errors"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -16,43 +16,37 @@ import (
 
 // kind is what differs between users, groups and roles.
 type kind struct {
-	name     string // as in the row and in ARNs
+	name     string // as in the row, in ARNs and in messages
 	prefix   string // of unique ids
-	says     string // in messages
 	quota    string
 	most     int // of them in an account
 	mostText int // characters of all inline policies of one
 }
 
 var (
-	users  = kind{model.IAMUser, "AIDA", "user", "UsersPerAccount", maxUsers, maxUserSize}
-	groups = kind{model.IAMGroup, "AGPA", "group", "GroupsPerAccount", maxGroups, maxGroupSize}
-	roles  = kind{model.IAMRole, "AROA", "role", "RolesPerAccount", maxRoles, maxRoleSize}
+	users  = kind{model.IAMUser, "AIDA", "UsersPerAccount", maxUsers, maxUserSize}
+	groups = kind{model.IAMGroup, "AGPA", "GroupsPerAccount", maxGroups, maxGroupSize}
+	roles  = kind{model.IAMRole, "AROA", "RolesPerAccount", maxRoles, maxRoleSize}
 )
 
 // get returns an identity by its name, which must be there.
 func (k kind) get(c *action.Call, name string) (*model.Identity, error) {
 	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, k.name, name))
 	if i == nil {
-		return nil, noSuchEntity("The %s with name %s cannot be found.", k.says, name)
+		return nil, noSuchEntity("The %s with name %s cannot be found.", k.name, name)
 	}
 	return i, nil
 }
 
-// change puts a changed copy of an identity.
-func (k kind) change(c *action.Call, name string, fn func(*model.Identity) error) error {
-	old, err := k.get(c, name)
-	if err != nil {
-		return err
-	}
-	i := *old
-	if err := fn(&i); err != nil {
-		return err
-	}
-	if err := checkLinked(old, &i); err != nil {
-		return err
-	}
-	return store.Identities.Put(c.Tx, &i)
+// change stores a changed copy of an identity, unless the identity is a protected service-linked role.
+func (k kind) change(c *action.Call, name string, change func(*model.Identity) error) error {
+	return k.editor().change(c, name, func(i *model.Identity) error {
+		old := *i
+		if err := change(i); err != nil {
+			return err
+		}
+		return checkLinked(&old, i)
+	})
 }
 
 // list returns the identities below a path in the order of their names.
@@ -69,23 +63,12 @@ func nameOf(i *model.Identity) string { return folded(i.Name) }
 
 // create puts a new identity. more adds what its kind has besides.
 func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []wire.Tag, more func(*model.Identity) error) (*model.Identity, error) {
-	if err := checkName(k.says+"Name", ptr.Val(name)); err != nil {
+	at, storedTags, err := checkNew(k.name+"Name", *name, path, tags)
+	count := store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, ""))
+	if err := cmp.Or(k.checkReserved(*name), err, limit(k.quota, count, k.most)); err != nil {
 		return nil, err
 	}
-	if k == users && folded(*name) == "root" {
-		return nil, invalid("The name root is taken by the account itself; use another one.")
-	}
-	at, err := checkPath(path)
-	if err != nil {
-		return nil, err
-	}
-	if err := limit(k.quota, store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, "")), k.most); err != nil {
-		return nil, err
-	}
-	i := &model.Identity{ID: newID(k.prefix), Account: c.Account, Kind: k.name, Name: *name, Path: at, Created: c.Now()}
-	if i.Tags, err = withTags(nil, tags); err != nil {
-		return nil, err
-	}
+	i := &model.Identity{ID: newID(k.prefix), Account: c.Account, Kind: k.name, Name: *name, Path: at, Created: c.Now(), Tags: storedTags}
 	if boundary != nil {
 		if _, err := findPolicy(c, *boundary); err != nil {
 			return nil, err
@@ -100,13 +83,20 @@ func (k kind) create(c *action.Call, name, path *string, boundary *string, tags 
 	return i, k.put(c, i)
 }
 
-// put writes an identity whose name may be new.
-func (k kind) put(c *action.Call, i *model.Identity) error {
-	err := store.Identities.Put(c.Tx, i)
-	if errors.Is(err, store.ErrExists) {
-		return exists("%s with name %s already exists.", strings.ToUpper(k.says[:1])+k.says[1:], i.Name)
+// checkReserved refuses a user named root.
+func (k kind) checkReserved(name string) error {
+	if k == users && folded(name) == root {
+		return invalid("The name root is taken by the account itself; use another one.")
 	}
-	return err
+	return nil
+}
+
+// title returns the kind's name with a capital letter.
+func (k kind) title() string { return strings.ToUpper(k.name[:1]) + k.name[1:] }
+
+// put stores an identity whose name may be new.
+func (k kind) put(c *action.Call, i *model.Identity) error {
+	return existsAs(store.Identities.Put(c.Tx, i), "%s with name %s already exists.", k.title(), i.Name)
 }
 
 // rename gives an identity another name or path.
@@ -117,11 +107,8 @@ func (k kind) rename(c *action.Call, name string, newName, newPath *string) erro
 	}
 	i := *old
 	if newName != nil {
-		if err := checkName("newName", *newName); err != nil {
+		if err := cmp.Or(checkName("newName", *newName), k.checkReserved(*newName)); err != nil {
 			return err
-		}
-		if k == users && folded(*newName) == "root" {
-			return invalid("The name root is taken by the account itself; use another one.")
 		}
 		i.Name = *newName
 	}
@@ -175,6 +162,14 @@ func boundaryOf(i *model.Identity) *iam.AttachedPermissionsBoundary {
 		return nil
 	}
 	return &iam.AttachedPermissionsBoundary{PermissionsBoundaryType: new("Policy"), PermissionsBoundaryArn: &i.Boundary}
+}
+
+// userOrSelf returns the user that a request names, or else the result of self.
+func userOrSelf(c *action.Call, name *string) (*model.Identity, error) {
+	if name != nil {
+		return users.get(c, *name)
+	}
+	return self(c)
 }
 
 // self returns the user who calls, for actions that are about oneself if they name nobody; nil

@@ -11,40 +11,32 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
 func registerInline(r *registry) {
 	wire.Handle(r, writes("PutUserPolicy", "user"), func(c *action.Call, in *iam.PutUserPolicyRequest) (*iam.PutUserPolicyResult, error) {
-		return done[iam.PutUserPolicyResult](users.putInline(c, *in.UserName, *in.PolicyName, *in.PolicyDocument))
+		return nil, users.putInline(c, *in.UserName, *in.PolicyName, *in.PolicyDocument)
 	})
 	wire.Handle(r, writes("PutGroupPolicy", "group"), func(c *action.Call, in *iam.PutGroupPolicyRequest) (*iam.PutGroupPolicyResult, error) {
-		return done[iam.PutGroupPolicyResult](groups.putInline(c, *in.GroupName, *in.PolicyName, *in.PolicyDocument))
+		return nil, groups.putInline(c, *in.GroupName, *in.PolicyName, *in.PolicyDocument)
 	})
 	wire.Handle(r, writes("PutRolePolicy", "role"), func(c *action.Call, in *iam.PutRolePolicyRequest) (*iam.PutRolePolicyResult, error) {
-		return done[iam.PutRolePolicyResult](roles.putInline(c, *in.RoleName, *in.PolicyName, *in.PolicyDocument))
+		return nil, roles.putInline(c, *in.RoleName, *in.PolicyName, *in.PolicyDocument)
 	})
 	wire.Handle(r, reads("GetUserPolicy", "user"), func(c *action.Call, in *iam.GetUserPolicyRequest) (*iam.GetUserPolicyResponse, error) {
-		i, p, err := users.inline(c, *in.UserName, *in.PolicyName)
-		if err != nil {
-			return nil, err
-		}
-		return &iam.GetUserPolicyResponse{UserName: &i.Name, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, nil
+		owner, p, err := users.inline(c, *in.UserName, *in.PolicyName)
+		return &iam.GetUserPolicyResponse{UserName: &owner, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, err
 	})
 	wire.Handle(r, reads("GetGroupPolicy", "group"), func(c *action.Call, in *iam.GetGroupPolicyRequest) (*iam.GetGroupPolicyResponse, error) {
-		i, p, err := groups.inline(c, *in.GroupName, *in.PolicyName)
-		if err != nil {
-			return nil, err
-		}
-		return &iam.GetGroupPolicyResponse{GroupName: &i.Name, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, nil
+		owner, p, err := groups.inline(c, *in.GroupName, *in.PolicyName)
+		return &iam.GetGroupPolicyResponse{GroupName: &owner, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, err
 	})
 	wire.Handle(r, reads("GetRolePolicy", "role"), func(c *action.Call, in *iam.GetRolePolicyRequest) (*iam.GetRolePolicyResponse, error) {
-		i, p, err := roles.inline(c, *in.RoleName, *in.PolicyName)
-		if err != nil {
-			return nil, err
-		}
-		return &iam.GetRolePolicyResponse{RoleName: &i.Name, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, nil
+		owner, p, err := roles.inline(c, *in.RoleName, *in.PolicyName)
+		return &iam.GetRolePolicyResponse{RoleName: &owner, PolicyName: &p.Name, PolicyDocument: encoded(p.Document)}, err
 	})
 	wire.Handle(r, reads("ListUserPolicies", "user"), func(c *action.Call, in *iam.ListUserPoliciesRequest) (*iam.ListUserPoliciesResponse, error) {
 		rows, truncated, next, err := users.inlineNames(c, *in.UserName, in.Marker, in.MaxItems)
@@ -59,13 +51,13 @@ func registerInline(r *registry) {
 		return &iam.ListRolePoliciesResponse{PolicyNames: rows, IsTruncated: truncated, Marker: next}, err
 	})
 	wire.Handle(r, writes("DeleteUserPolicy", "user"), func(c *action.Call, in *iam.DeleteUserPolicyRequest) (*iam.DeleteUserPolicyResult, error) {
-		return done[iam.DeleteUserPolicyResult](users.deleteInline(c, *in.UserName, *in.PolicyName))
+		return nil, users.deleteInline(c, *in.UserName, *in.PolicyName)
 	})
 	wire.Handle(r, writes("DeleteGroupPolicy", "group"), func(c *action.Call, in *iam.DeleteGroupPolicyRequest) (*iam.DeleteGroupPolicyResult, error) {
-		return done[iam.DeleteGroupPolicyResult](groups.deleteInline(c, *in.GroupName, *in.PolicyName))
+		return nil, groups.deleteInline(c, *in.GroupName, *in.PolicyName)
 	})
 	wire.Handle(r, writes("DeleteRolePolicy", "role"), func(c *action.Call, in *iam.DeleteRolePolicyRequest) (*iam.DeleteRolePolicyResult, error) {
-		return done[iam.DeleteRolePolicyResult](roles.deleteInline(c, *in.RoleName, *in.PolicyName))
+		return nil, roles.deleteInline(c, *in.RoleName, *in.PolicyName)
 	})
 }
 
@@ -111,22 +103,23 @@ func (k kind) putInline(c *action.Call, name, policyName, document string) error
 			size += policy.Size(p.Document)
 		}
 		if size > k.mostText {
-			return apierr.WithStatus(409, "LimitExceeded", "Maximum policy size of %d bytes exceeded for %s %s", k.mostText, k.says, i.Name)
+			return apierr.WithStatus(409, "LimitExceeded", "Maximum policy size of %d bytes exceeded for %s %s", k.mostText, k.name, i.Name)
 		}
 		return nil
 	})
 }
 
-func (k kind) inline(c *action.Call, name, policyName string) (*model.Identity, *model.InlinePolicy, error) {
+// inline returns an inline policy, and its owner's name as it is stored.
+func (k kind) inline(c *action.Call, name, policyName string) (owner string, p model.InlinePolicy, err error) {
 	i, err := k.get(c, name)
 	if err != nil {
-		return nil, nil, err
+		return "", p, err
 	}
 	at, found := findInline(i, policyName)
 	if !found {
-		return nil, nil, noSuchEntity("The %s policy with name %s cannot be found.", k.says, policyName)
+		return "", p, noSuchEntity("The %s policy with name %s cannot be found.", k.name, policyName)
 	}
-	return i, &i.Inline[at], nil
+	return i.Name, i.Inline[at], nil
 }
 
 func (k kind) inlineNames(c *action.Call, name string, marker *string, items *int64) ([]string, *bool, *string, error) {
@@ -134,7 +127,7 @@ func (k kind) inlineNames(c *action.Call, name string, marker *string, items *in
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	return page(c, "inline"+i.ID, marker, items, mapped(i.Inline, func(p model.InlinePolicy) string { return p.Name }), same)
+	return page(c, "inline"+i.ID, marker, items, kit.Map(i.Inline, func(p model.InlinePolicy) string { return p.Name }), same)
 }
 
 func (k kind) deleteInline(c *action.Call, name, policyName string) error {

@@ -1,6 +1,7 @@
 package iam
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -17,9 +18,6 @@ import (
 
 func registerLogins(r *registry) {
 	wire.HandlePrepared(r, writes("CreateLoginProfile", "user"), func(ctx context.Context, in *iam.CreateLoginProfileRequest) (any, error) {
-		if in.Password == nil {
-			return nil, invalid("A login profile needs a Password.")
-		}
 		if _, name, err := findLogin(action.Of(ctx), in.UserName); err == nil {
 			return nil, exists("Login Profile for user %s already exists.", name)
 		}
@@ -51,17 +49,9 @@ func holderID(c *action.Call, name *string) (id, called string, err error) {
 	if ptr.Val(name) == root && c.Identity.IsRoot() {
 		return root, root, nil
 	}
-	var i *model.Identity
-	if name != nil {
-		i, err = users.get(c, *name)
-	} else {
-		i, err = self(c)
-	}
-	if err != nil {
-		return "", "", err
-	}
+	i, err := userOrSelf(c, name)
 	if i == nil {
-		return root, root, nil
+		return root, root, err
 	}
 	return i.ID, i.Name, nil
 }
@@ -95,12 +85,9 @@ func newPassword(ctx context.Context, p *model.PasswordPolicy, old *model.Login,
 	out := new(freshPassword)
 	if old != nil {
 		out.over = old.Hash
-		if p != nil && p.Remember > 0 {
-			before := strings.Fields(old.Hash + "\n" + old.Old)
-			for _, hash := range before[:min(len(before), p.Remember)] {
-				if same, err := hasHash(ctx, hash, password); err != nil || same {
-					return nil, firstError(err, violation("Password can not be one of the last %d passwords", p.Remember))
-				}
+		for _, hash := range newestHashes(old, ptr.Val(p).Remember) {
+			if same, err := hasHash(ctx, hash, password); err != nil || same {
+				return nil, cmp.Or(err, violation("Password can not be one of the last %d passwords", p.Remember))
 			}
 		}
 	}
@@ -109,30 +96,26 @@ func newPassword(ctx context.Context, p *model.PasswordPolicy, old *model.Login,
 	return out, err
 }
 
-func firstError(errs ...error) error {
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // maxRemembered is how many earlier passwords a policy can have looked at.
 const maxRemembered = 24
 
-// setPassword returns a login with a new password.
-func setPassword(l *model.Login, p *freshPassword, now time.Time) (*model.Login, error) {
+// setPassword gives a login a new password, which the user does not have to reset. The caller stores the login.
+func setPassword(l *model.Login, p *freshPassword, now time.Time) error {
 	if l.Hash != p.over {
-		return nil, apierr.WithStatus(http.StatusConflict, "EntityTemporarilyUnmodifiable", "The password was changed by somebody else at this moment. Try again.")
+		return apierr.WithStatus(http.StatusConflict, "EntityTemporarilyUnmodifiable",
+			"The password was changed by somebody else at this moment. Try again.")
 	}
-	out := *l
 	if l.Hash != "" {
-		before := strings.Fields(l.Hash + "\n" + l.Old)
-		out.Old = strings.Join(before[:min(len(before), maxRemembered)], "\n")
+		l.Old = strings.Join(newestHashes(l, maxRemembered), "\n")
 	}
-	out.Hash, out.Changed = p.hash, now
-	return &out, nil
+	l.Hash, l.Changed, l.Reset = p.hash, now, false
+	return nil
+}
+
+// newestHashes returns the hashes of a login's last n passwords, including the current one.
+func newestHashes(l *model.Login, n int) []string {
+	all := strings.Fields(l.Hash + "\n" + l.Old)
+	return all[:min(len(all), n)]
 }
 
 func loginProfile(l *model.Login, name string) *iam.LoginProfile {
@@ -147,10 +130,11 @@ func createLogin(c *action.Call, in *iam.CreateLoginProfileRequest) (*iam.Create
 	if loginOf(c.Tx, c.Account, id) != nil {
 		return nil, exists("Login Profile for user %s already exists.", name)
 	}
-	l, err := setPassword(&model.Login{ID: store.Key(c.Account, id), Account: c.Account, Holder: id, Created: c.Now(), Reset: ptr.Val(in.PasswordResetRequired)}, c.Prepared.(*freshPassword), c.Now())
-	if err != nil {
+	l := &model.Login{ID: store.Key(c.Account, id), Account: c.Account, Holder: id, Created: c.Now()}
+	if err := setPassword(l, c.Prepared.(*freshPassword), c.Now()); err != nil {
 		return nil, err
 	}
+	l.Reset = ptr.Val(in.PasswordResetRequired)
 	return &iam.CreateLoginProfileResponse{LoginProfile: loginProfile(l, name)}, store.Logins.Put(c.Tx, l)
 }
 
@@ -176,23 +160,23 @@ func getLogin(c *action.Call, in *iam.GetLoginProfileRequest) (*iam.GetLoginProf
 }
 
 func updateLogin(c *action.Call, in *iam.UpdateLoginProfileRequest) (*iam.UpdateLoginProfileResult, error) {
-	old, _, err := findLogin(c, in.UserName)
+	return nil, changeLogin(c, in.UserName, in.PasswordResetRequired)
+}
+
+// changeLogin stores the password that the request has prepared, if any, and whether the user must reset it.
+func changeLogin(c *action.Call, user *string, reset *bool) error {
+	old, _, err := findLogin(c, user)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	l := *old
 	if p := c.Prepared.(*freshPassword); p.hash != "" {
-		changed, err := setPassword(old, p, c.Now())
-		if err != nil {
-			return nil, err
+		if err := setPassword(&l, p, c.Now()); err != nil {
+			return err
 		}
-		l = *changed
-		l.Reset = false
 	}
-	if in.PasswordResetRequired != nil {
-		l.Reset = *in.PasswordResetRequired
-	}
-	return done[iam.UpdateLoginProfileResult](store.Logins.Put(c.Tx, &l))
+	ptr.Assign(&l.Reset, reset)
+	return store.Logins.Put(c.Tx, &l)
 }
 
 func deleteLogin(c *action.Call, in *iam.DeleteLoginProfileRequest) (*iam.DeleteLoginProfileResult, error) {
@@ -200,7 +184,7 @@ func deleteLogin(c *action.Call, in *iam.DeleteLoginProfileRequest) (*iam.Delete
 	if err != nil {
 		return nil, err
 	}
-	return done[iam.DeleteLoginProfileResult](store.Logins.Delete(c.Tx, l.ID))
+	return nil, store.Logins.Delete(c.Tx, l.ID)
 }
 
 // prepareChange checks a user's old password before the new one.
@@ -210,31 +194,22 @@ func prepareChange(ctx context.Context, in *iam.ChangePasswordRequest) (any, err
 	if err != nil || i == nil || c.Identity.Session != nil && c.Identity.Session.Role != "" {
 		return nil, apierr.New("InvalidUserType", "Only IAM Users can change their own password")
 	}
-	l := loginOf(c.Tx, c.Account, i.ID)
-	if l == nil {
-		return nil, noSuchEntity("Login Profile for User %s cannot be found.", i.Name)
+	l, _, err := findLogin(c, nil)
+	if err != nil {
+		return nil, err
 	}
 	if err := guessing.begin(l.ID, c.Now()); err != nil {
 		return nil, err
 	}
 	if right, err := hasHash(ctx, l.Hash, *in.OldPassword); err != nil || !right {
-		return nil, firstError(err, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "The old password was incorrect."))
+		return nil, cmp.Or[error](err, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "The old password was incorrect."))
 	}
 	guessing.right(l.ID)
 	return newPassword(ctx, passwordPolicy(c.Tx, c.Account), l, *in.NewPassword)
 }
 
 func changePassword(c *action.Call, _ *iam.ChangePasswordRequest) (*iam.ChangePasswordResult, error) {
-	old, _, err := findLogin(c, nil)
-	if err != nil {
-		return nil, err
-	}
-	l, err := setPassword(old, c.Prepared.(*freshPassword), c.Now())
-	if err != nil {
-		return nil, err
-	}
-	l.Reset = false
-	return done[iam.ChangePasswordResult](store.Logins.Put(c.Tx, l))
+	return nil, changeLogin(c, nil, nil)
 }
 
 func noPasswordPolicy(c *action.Call) error {
@@ -246,46 +221,41 @@ func getPasswordPolicy(c *action.Call, _ *iam.GetAccountPasswordPolicyRequest) (
 	if p == nil {
 		return nil, noPasswordPolicy(c)
 	}
-	out := &iam.PasswordPolicy{MinimumPasswordLength: new(int64(p.Length)), RequireSymbols: &p.Symbols, RequireNumbers: &p.Numbers, RequireUppercaseCharacters: &p.Uppercase,
-		RequireLowercaseCharacters: &p.Lowercase, AllowUsersToChangePassword: &p.UsersChange, ExpirePasswords: new(p.MaxAge > 0), HardExpiry: &p.HardExpiry}
-	if p.MaxAge > 0 {
-		out.MaxPasswordAge = new(int64(p.MaxAge))
-	}
-	if p.Remember > 0 {
-		out.PasswordReusePrevention = new(int64(p.Remember))
-	}
-	return &iam.GetAccountPasswordPolicyResponse{PasswordPolicy: out}, nil
+	return &iam.GetAccountPasswordPolicyResponse{PasswordPolicy: &iam.PasswordPolicy{
+		MinimumPasswordLength: new(int64(p.Length)), RequireSymbols: &p.Symbols, RequireNumbers: &p.Numbers,
+		RequireUppercaseCharacters: &p.Uppercase, RequireLowercaseCharacters: &p.Lowercase, AllowUsersToChangePassword: &p.UsersChange,
+		ExpirePasswords: new(p.MaxAge > 0), MaxPasswordAge: ptr.NonZero(int64(p.MaxAge)), HardExpiry: &p.HardExpiry,
+		PasswordReusePrevention: ptr.NonZero(int64(p.Remember)),
+	}}, nil
 }
 
 // updatePasswordPolicy sets the whole policy: what a request leaves out gets IAM's default.
 func updatePasswordPolicy(c *action.Call, in *iam.UpdateAccountPasswordPolicyRequest) (*iam.UpdateAccountPasswordPolicyResult, error) {
-	p := model.PasswordPolicy{Length: 6, Symbols: ptr.Val(in.RequireSymbols), Numbers: ptr.Val(in.RequireNumbers), Uppercase: ptr.Val(in.RequireUppercaseCharacters), Lowercase: ptr.Val(in.RequireLowercaseCharacters),
-		UsersChange: ptr.Val(in.AllowUsersToChangePassword), MaxAge: int(ptr.Val(in.MaxPasswordAge)), Remember: int(ptr.Val(in.PasswordReusePrevention)), HardExpiry: ptr.Val(in.HardExpiry)}
-	if in.MinimumPasswordLength != nil {
-		p.Length = int(*in.MinimumPasswordLength)
+	p := model.PasswordPolicy{
+		Length: int(ptr.Or(in.MinimumPasswordLength, 6)), Symbols: ptr.Val(in.RequireSymbols), Numbers: ptr.Val(in.RequireNumbers),
+		Uppercase: ptr.Val(in.RequireUppercaseCharacters), Lowercase: ptr.Val(in.RequireLowercaseCharacters),
+		UsersChange: ptr.Val(in.AllowUsersToChangePassword), MaxAge: int(ptr.Val(in.MaxPasswordAge)), HardExpiry: ptr.Val(in.HardExpiry),
+		Remember: int(ptr.Val(in.PasswordReusePrevention)),
 	}
 	if p.Length < 6 || p.Length > maxPassword || p.MaxAge < 0 || p.MaxAge > 1095 || p.Remember < 0 || p.Remember > maxRemembered {
 		return nil, invalid("MinimumPasswordLength is 6 to %d, MaxPasswordAge 1 to 1095 days, and PasswordReusePrevention 1 to %d.", maxPassword, maxRemembered)
 	}
-	return done[iam.UpdateAccountPasswordPolicyResult](setPasswordPolicy(c, p))
+	return nil, setPasswordPolicy(c, p)
 }
 
 func deletePasswordPolicy(c *action.Call, _ *iam.DeleteAccountPasswordPolicyRequest) (*iam.DeleteAccountPasswordPolicyResult, error) {
 	if passwordPolicy(c.Tx, c.Account) == nil {
 		return nil, noPasswordPolicy(c)
 	}
-	return done[iam.DeleteAccountPasswordPolicyResult](setPasswordPolicy(c, model.PasswordPolicy{}))
+	return nil, setPasswordPolicy(c, model.PasswordPolicy{})
 }
 
 func setPasswordPolicy(c *action.Call, p model.PasswordPolicy) error {
 	if !c.Knows(2) {
 		return store.ErrUpgrading
 	}
-	old := store.Accounts.Get(c.Tx, c.Account)
-	if old == nil {
-		return noSuchEntity("The account %s cannot be found.", c.Account)
-	}
-	a := *old
-	a.Passwords = p
-	return store.Accounts.Put(c.Tx, &a)
+	return accounts.change(c, c.Account, func(a *model.Account) error {
+		a.Passwords = p
+		return nil
+	})
 }

@@ -1,8 +1,9 @@
 package iam
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
@@ -123,31 +125,15 @@ func checkManaged(document string) error {
 }
 
 func createPolicy(c *action.Call, in *iam.CreatePolicyRequest) (*iam.CreatePolicyResponse, error) {
-	if err := checkName("policyName", *in.PolicyName); err != nil {
-		return nil, err
-	}
-	if err := checkManaged(*in.PolicyDocument); err != nil {
-		return nil, err
-	}
-	path, err := checkPath(in.Path)
-	if err != nil {
-		return nil, err
-	}
-	if err := limit("PoliciesPerAccount", store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", "")), maxPolicies); err != nil {
-		return nil, err
-	}
-	tags, err := withTags(nil, in.RequestTags())
-	if err != nil {
+	path, tags, err := checkNew("policyName", *in.PolicyName, in.Path, in.RequestTags())
+	count := store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", ""))
+	if err := cmp.Or(err, checkManaged(*in.PolicyDocument), limit("PoliciesPerAccount", count, maxPolicies)); err != nil {
 		return nil, err
 	}
 	p := &model.ManagedPolicy{ID: newID("ANPA"), Account: c.Account, Name: *in.PolicyName, Path: path, Description: ptr.Val(in.Description), Created: c.Now(), Updated: c.Now(), Tags: tags, Default: 1, Last: 1,
 		Versions: []model.PolicyVersion{{Number: 1, Document: *in.PolicyDocument, Created: c.Now()}}}
-	if err := store.ManagedPolicies.Put(c.Tx, p); errors.Is(err, store.ErrExists) {
-		return nil, exists("A policy called %s already exists. Duplicate names are not allowed.", p.Name)
-	} else if err != nil {
-		return nil, err
-	}
-	return &iam.CreatePolicyResponse{Policy: policyOf(c, p)}, nil
+	err = existsAs(store.ManagedPolicies.Put(c.Tx, p), "A policy called %s already exists. Duplicate names are not allowed.", p.Name)
+	return &iam.CreatePolicyResponse{Policy: policyOf(c, p)}, err
 }
 
 func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPoliciesResponse, error) {
@@ -180,12 +166,8 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 	key := func(p *iam.Policy) string {
 		return fmt.Sprint(strings.HasPrefix(*p.Arn, arn.IAM(everyAccount, "")), folded(*p.PolicyName))
 	}
-	slices.SortFunc(all, func(a, b *iam.Policy) int { return strings.Compare(key(a), key(b)) })
 	rows, truncated, next, err := page(c, "ListPolicies", in.Marker, in.MaxItems, all, key)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListPoliciesResponse{Policies: rows, IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListPoliciesResponse{Policies: rows, IsTruncated: truncated, Marker: next}, err
 }
 
 func deletePolicy(c *action.Call, in *iam.DeletePolicyRequest) (*iam.DeletePolicyResult, error) {
@@ -199,7 +181,7 @@ func deletePolicy(c *action.Call, in *iam.DeletePolicyRequest) (*iam.DeletePolic
 	if len(p.Versions) > 1 {
 		return nil, conflict("This policy has more than one version. Before you delete a policy, you must delete the policy's versions. The default version is deleted with the policy.")
 	}
-	return done[iam.DeletePolicyResult](store.ManagedPolicies.Delete(c.Tx, p.ID))
+	return nil, store.ManagedPolicies.Delete(c.Tx, p.ID)
 }
 
 func createPolicyVersion(c *action.Call, in *iam.CreatePolicyVersionRequest) (*iam.CreatePolicyVersionResponse, error) {
@@ -220,10 +202,7 @@ func createPolicyVersion(c *action.Call, in *iam.CreatePolicyVersionRequest) (*i
 	if ptr.Val(in.SetAsDefault) {
 		p.Default = p.Last
 	}
-	if err := store.ManagedPolicies.Put(c.Tx, &p); err != nil {
-		return nil, err
-	}
-	return &iam.CreatePolicyVersionResponse{PolicyVersion: versionOf(&p, p.Version(p.Last), false)}, nil
+	return &iam.CreatePolicyVersionResponse{PolicyVersion: versionOf(&p, p.Version(p.Last), false)}, store.ManagedPolicies.Put(c.Tx, &p)
 }
 
 func listPolicyVersions(c *action.Call, in *iam.ListPolicyVersionsRequest) (*iam.ListPolicyVersionsResponse, error) {
@@ -231,43 +210,39 @@ func listPolicyVersions(c *action.Call, in *iam.ListPolicyVersionsRequest) (*iam
 	if err != nil {
 		return nil, err
 	}
-	newest := slices.Clone(p.Versions)
-	slices.Reverse(newest)
-	rows, truncated, next, err := page(c, "versions"+p.ID, in.Marker, in.MaxItems, newest, func(v model.PolicyVersion) string { return fmt.Sprintf("%09d", 999_999_999-v.Number) })
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListPolicyVersionsResponse{Versions: mapped(rows, func(v model.PolicyVersion) *iam.PolicyVersion { return versionOf(p, &v, false) }), IsTruncated: truncated, Marker: next}, nil
+	newestFirst := func(v model.PolicyVersion) string { return fmt.Sprintf("%09d", 999_999_999-v.Number) }
+	rows, truncated, next, err := page(c, "versions"+p.ID, in.Marker, in.MaxItems, p.Versions, newestFirst)
+	versions := kit.Map(rows, func(v model.PolicyVersion) *iam.PolicyVersion { return versionOf(p, &v, false) })
+	return &iam.ListPolicyVersionsResponse{Versions: versions, IsTruncated: truncated, Marker: next}, err
+}
+
+// changeVersion stores a changed copy of one of the account's policies. change gets the number of a version that exists.
+func changeVersion(c *action.Call, arn, version string, change func(p *model.ManagedPolicy, number int) error) error {
+	return ownPolicies.change(c, arn, func(p *model.ManagedPolicy) error {
+		_, v, err := findVersion(c, arn, version)
+		if err != nil {
+			return err
+		}
+		p.Updated = c.Now()
+		return change(p, v.Number)
+	})
 }
 
 func deletePolicyVersion(c *action.Call, in *iam.DeletePolicyVersionRequest) (*iam.DeletePolicyVersionResult, error) {
-	if _, err := ownPolicy(c, *in.PolicyArn); err != nil {
-		return nil, err
-	}
-	old, v, err := findVersion(c, *in.PolicyArn, *in.VersionId)
-	if err != nil {
-		return nil, err
-	}
-	if v.Number == old.Default {
-		return nil, conflict("Cannot delete the default version of a policy.")
-	}
-	p := *old
-	p.Updated = c.Now()
-	p.Versions = slices.DeleteFunc(slices.Clone(p.Versions), func(x model.PolicyVersion) bool { return x.Number == v.Number })
-	return done[iam.DeletePolicyVersionResult](store.ManagedPolicies.Put(c.Tx, &p))
+	return nil, changeVersion(c, *in.PolicyArn, *in.VersionId, func(p *model.ManagedPolicy, number int) error {
+		if number == p.Default {
+			return conflict("Cannot delete the default version of a policy.")
+		}
+		p.Versions = slices.DeleteFunc(slices.Clone(p.Versions), func(v model.PolicyVersion) bool { return v.Number == number })
+		return nil
+	})
 }
 
 func setDefaultPolicyVersion(c *action.Call, in *iam.SetDefaultPolicyVersionRequest) (*iam.SetDefaultPolicyVersionResult, error) {
-	if _, err := ownPolicy(c, *in.PolicyArn); err != nil {
-		return nil, err
-	}
-	old, v, err := findVersion(c, *in.PolicyArn, *in.VersionId)
-	if err != nil {
-		return nil, err
-	}
-	p := *old
-	p.Default, p.Updated = v.Number, c.Now()
-	return done[iam.SetDefaultPolicyVersionResult](store.ManagedPolicies.Put(c.Tx, &p))
+	return nil, changeVersion(c, *in.PolicyArn, *in.VersionId, func(p *model.ManagedPolicy, number int) error {
+		p.Default = number
+		return nil
+	})
 }
 
 func listEntitiesForPolicy(c *action.Call, in *iam.ListEntitiesForPolicyRequest) (*iam.ListEntitiesForPolicyResponse, error) {
@@ -286,13 +261,8 @@ func listEntitiesForPolicy(c *action.Call, in *iam.ListEntitiesForPolicyRequest)
 			}
 		}
 	}
-	var all []*model.Identity
-	for _, i := range byID {
-		all = append(all, i)
-	}
 	key := func(i *model.Identity) string { return i.Kind + "/" + nameOf(i) }
-	slices.SortFunc(all, func(a, b *model.Identity) int { return strings.Compare(key(a), key(b)) })
-	rows, truncated, next, err := page(c, "ListEntitiesForPolicy", in.Marker, in.MaxItems, all, key)
+	rows, truncated, next, err := page(c, "ListEntitiesForPolicy", in.Marker, in.MaxItems, slices.Collect(maps.Values(byID)), key)
 	if err != nil {
 		return nil, err
 	}

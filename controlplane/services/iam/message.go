@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
 // items is how DecodeAuthorizationMessage writes lists.
@@ -50,10 +51,8 @@ func explained(who *caller, r wire.Resource, ctx policy.Context, d policy.Decisi
 		} `json:"context"`
 	}
 	out.ExplicitDeny = d.Effect == policy.ExplicitDeny
-	out.Matched.Items, out.Failures.Items = []statement{}, []value{}
-	for _, m := range d.By {
-		out.Matched.Items = append(out.Matched.Items, statement{m.Statement.Sid, "DENY", m.Policy})
-	}
+	out.Matched.Items = kit.Map(d.By, func(m policy.Match) statement { return statement{m.Statement.Sid, "DENY", m.Policy} })
+	out.Failures.Items = []value{}
 	if d.Missing != "" {
 		out.Failures.Items = append(out.Failures.Items, value{d.String()})
 	}

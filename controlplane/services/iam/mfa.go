@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"rsc.io/qr"
@@ -14,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -33,17 +35,13 @@ func registerMFA(r *registry) {
 	wire.Handle(r, reads("ListMFADevices", "user"), listDevices)
 	wire.Handle(r, reads("GetMFADevice", "user"), getDevice)
 	wire.Handle(r, writes("TagMFADevice", "mfa"), func(c *action.Call, in *iam.TagMFADeviceRequest) (*iam.TagMFADeviceResult, error) {
-		return done[iam.TagMFADeviceResult](tagDevice(c, *in.SerialNumber, in.RequestTags(), nil))
+		return nil, mfaDevices.tag(c, *in.SerialNumber, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagMFADevice", "mfa"), func(c *action.Call, in *iam.UntagMFADeviceRequest) (*iam.UntagMFADeviceResult, error) {
-		return done[iam.UntagMFADeviceResult](tagDevice(c, *in.SerialNumber, nil, in.RemovedTagKeys()))
+		return nil, mfaDevices.tag(c, *in.SerialNumber, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListMFADeviceTags", "mfa"), func(c *action.Call, in *iam.ListMFADeviceTagsRequest) (*iam.ListMFADeviceTagsResponse, error) {
-		d, err := findDevice(c, *in.SerialNumber)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, d.ID, d.Tags, in.Marker, in.MaxItems)
+		rows, truncated, next, err := mfaDevices.listTags(c, *in.SerialNumber, in.Marker, in.MaxItems)
 		return &iam.ListMFADeviceTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 }
@@ -61,20 +59,14 @@ func findDevice(c *action.Call, id string) (*model.MFADevice, error) {
 	return d, nil
 }
 
-// number returns how many rows there are whose keys begin with a prefix.
-func number[R any](c *action.Call, t *store.Table[R], prefix string) (n int) {
-	for range t.Prefix(c.Tx, "id", prefix) {
-		n++
-	}
-	return n
+// accountDevices returns the devices of the caller's account.
+func accountDevices(c *action.Call) []*model.MFADevice {
+	return slices.Collect(store.MFADevices.Prefix(c, "id", serial(c.Account, "/", "")))
 }
 
 // devicesOf returns the devices of a user or the root.
-func devicesOf(r store.Reader, account, holder string) (out []*model.MFADevice) {
-	for d := range store.MFADevices.By(r, "holder", store.Key(account, holder)) {
-		out = append(out, d)
-	}
-	return out
+func devicesOf(r store.Reader, account, holder string) []*model.MFADevice {
+	return slices.Collect(store.MFADevices.By(r, "holder", store.Key(account, holder)))
 }
 
 // freshDevice is a seed with its picture, made before the transaction.
@@ -94,14 +86,7 @@ func prepareDevice(ctx context.Context, in *iam.CreateVirtualMFADeviceRequest) (
 }
 
 func createDevice(c *action.Call, in *iam.CreateVirtualMFADeviceRequest) (*iam.CreateVirtualMFADeviceResponse, error) {
-	if err := checkName("virtualMFADeviceName", *in.VirtualMFADeviceName); err != nil {
-		return nil, err
-	}
-	path, err := checkPath(in.Path)
-	if err != nil {
-		return nil, err
-	}
-	tags, err := withTags(nil, in.RequestTags())
+	path, tags, err := checkNew("virtualMFADeviceName", *in.VirtualMFADeviceName, in.Path, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +95,7 @@ func createDevice(c *action.Call, in *iam.CreateVirtualMFADeviceRequest) (*iam.C
 	if store.MFADevices.Get(c.Tx, d.ID) != nil {
 		return nil, exists("MFADevice entity at the same path and name already exists.")
 	}
-	if err := limit("MFADevicesPerAccount", number(c, store.MFADevices, serial(c.Account, "/", "")), maxUsers); err != nil {
+	if err := limit("MFADevicesPerAccount", len(accountDevices(c)), maxUsers); err != nil {
 		return nil, err
 	}
 	return &iam.CreateVirtualMFADeviceResponse{VirtualMFADevice: &iam.VirtualMFADevice{SerialNumber: &d.ID, Base32StringSeed: fresh.text, QRCodePNG: fresh.picture, Tags: tagsOf(tags)}}, store.MFADevices.Put(c.Tx, d)
@@ -124,21 +109,18 @@ func deleteDevice(c *action.Call, in *iam.DeleteVirtualMFADeviceRequest) (*iam.D
 	if d.Holder != "" {
 		return nil, conflict("MFA VirtualDevice in use. Must deactivate first.")
 	}
-	return done[iam.DeleteVirtualMFADeviceResult](store.MFADevices.Delete(c.Tx, d.ID))
+	return nil, store.MFADevices.Delete(c.Tx, d.ID)
 }
 
 func deviceID(d *model.MFADevice) string { return d.ID }
 
 func listVirtualDevices(c *action.Call, in *iam.ListVirtualMFADevicesRequest) (*iam.ListVirtualMFADevicesResponse, error) {
-	var all []*model.MFADevice
-	for d := range store.MFADevices.Prefix(c.Tx, "id", serial(c.Account, "/", "")) {
-		if status := ptr.Val(in.AssignmentStatus); status == "Assigned" && d.Holder == "" || status == "Unassigned" && d.Holder != "" {
-			continue
-		}
-		all = append(all, d)
-	}
+	status := ptr.Val(in.AssignmentStatus)
+	all := slices.DeleteFunc(accountDevices(c), func(d *model.MFADevice) bool {
+		return status == "Assigned" && d.Holder == "" || status == "Unassigned" && d.Holder != ""
+	})
 	rows, truncated, next, err := page(c, "ListVirtualMFADevices", in.Marker, in.MaxItems, all, deviceID)
-	return &iam.ListVirtualMFADevicesResponse{IsTruncated: truncated, Marker: next, VirtualMFADevices: mapped(rows, func(d *model.MFADevice) *iam.VirtualMFADevice {
+	shown := kit.Map(rows, func(d *model.MFADevice) *iam.VirtualMFADevice {
 		out := &iam.VirtualMFADevice{SerialNumber: &d.ID}
 		if d.Holder == root {
 			out.User = rootUser(c)
@@ -149,7 +131,8 @@ func listVirtualDevices(c *action.Call, in *iam.ListVirtualMFADevicesRequest) (*
 			out.EnableDate = &d.Enabled
 		}
 		return out
-	})}, err
+	})
+	return &iam.ListVirtualMFADevicesResponse{VirtualMFADevices: shown, IsTruncated: truncated, Marker: next}, err
 }
 
 // errCode is the answer to codes that a device did not make, or that were used.
@@ -177,7 +160,7 @@ func enableDevice(c *action.Call, in *iam.EnableMFADeviceRequest) (*iam.EnableMF
 		return nil, errCode()
 	}
 	enabled.Holder, enabled.Enabled = holder, c.Now()
-	return done[iam.EnableMFADeviceResult](store.MFADevices.Put(c.Tx, enabled))
+	return nil, store.MFADevices.Put(c.Tx, enabled)
 }
 
 // heldDevice returns a device that a user has.
@@ -200,7 +183,7 @@ func deactivateDevice(c *action.Call, in *iam.DeactivateMFADeviceRequest) (*iam.
 	}
 	d := *old
 	d.Holder = ""
-	return done[iam.DeactivateMFADeviceResult](store.MFADevices.Put(c.Tx, &d))
+	return nil, store.MFADevices.Put(c.Tx, &d)
 }
 
 func resyncDevice(c *action.Call, in *iam.ResyncMFADeviceRequest) (*iam.ResyncMFADeviceResult, error) {
@@ -216,7 +199,7 @@ func resyncDevice(c *action.Call, in *iam.ResyncMFADeviceRequest) (*iam.ResyncMF
 		return nil, errCode()
 	}
 	guessing.right(old.ID)
-	return done[iam.ResyncMFADeviceResult](store.MFADevices.Put(c.Tx, d))
+	return nil, store.MFADevices.Put(c.Tx, d)
 }
 
 func listDevices(c *action.Call, in *iam.ListMFADevicesRequest) (*iam.ListMFADevicesResponse, error) {
@@ -225,7 +208,7 @@ func listDevices(c *action.Call, in *iam.ListMFADevicesRequest) (*iam.ListMFADev
 		return nil, err
 	}
 	rows, truncated, next, err := page(c, "ListMFADevices"+holder, in.Marker, in.MaxItems, devicesOf(c.Tx, c.Account, holder), deviceID)
-	return &iam.ListMFADevicesResponse{IsTruncated: truncated, Marker: next, MFADevices: mapped(rows, func(d *model.MFADevice) *iam.MFADevice {
+	return &iam.ListMFADevicesResponse{IsTruncated: truncated, Marker: next, MFADevices: kit.Map(rows, func(d *model.MFADevice) *iam.MFADevice {
 		return &iam.MFADevice{UserName: &name, SerialNumber: &d.ID, EnableDate: &d.Enabled}
 	})}, err
 }
@@ -236,18 +219,6 @@ func getDevice(c *action.Call, in *iam.GetMFADeviceRequest) (*iam.GetMFADeviceRe
 		return nil, err
 	}
 	return &iam.GetMFADeviceResponse{UserName: &name, SerialNumber: &d.ID, EnableDate: &d.Enabled}, nil
-}
-
-func tagDevice(c *action.Call, id string, more []wire.Tag, keys []string) error {
-	old, err := findDevice(c, id)
-	if err != nil {
-		return err
-	}
-	d := *old
-	if d.Tags, err = retagged(d.Tags, more, keys); err != nil {
-		return err
-	}
-	return store.MFADevices.Put(c.Tx, &d)
 }
 
 // UseCode checks a code of one of the caller's devices, which is used up with it.
@@ -263,7 +234,7 @@ func UseCode(c *action.Call, id, code string) error {
 	if d == nil || d.Account != c.Account || d.Holder != holder {
 		return wrong(", unable to validate MFA code.  Please verify your MFA serial number is valid and associated with this user.")
 	}
-	err = useCode(c.Tx, d, code)
+	err = useCode(c.Tx, []*model.MFADevice{d}, strings.TrimSpace(code))
 	if errors.Is(err, errWrongCode) {
 		return wrong(" with invalid MFA one time pass code.")
 	}
@@ -272,15 +243,19 @@ func UseCode(c *action.Call, id, code string) error {
 
 var errWrongCode = errors.New("the code is wrong, or was used")
 
-// useCode uses up a code of a device.
-func useCode(tx *store.Tx, d *model.MFADevice, code string) error {
-	if err := guessing.begin(d.ID, tx.Now()); err != nil {
+// useCode uses up a code of any one of some devices. Without devices, no code is needed.
+func useCode(tx *store.Tx, held []*model.MFADevice, code string) error {
+	if len(held) == 0 {
+		return nil
+	}
+	if err := guessing.begin(held[0].ID, tx.Now()); err != nil {
 		return err
 	}
-	used, ok := use(d, strings.TrimSpace(code), tx.Now())
-	if !ok {
-		return errWrongCode
+	for _, d := range held {
+		if used, ok := use(d, code, tx.Now()); ok {
+			guessing.right(held[0].ID)
+			return store.MFADevices.Put(tx, used)
+		}
 	}
-	guessing.right(d.ID)
-	return store.MFADevices.Put(tx, used)
+	return errWrongCode
 }

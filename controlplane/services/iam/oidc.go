@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -26,19 +27,6 @@ func issuer(c *action.Call, arn string) (*model.OIDCProvider, error) {
 	return p, nil
 }
 
-// changeIssuer puts a changed copy of a provider.
-func changeIssuer(c *action.Call, arn string, fn func(*model.OIDCProvider) error) error {
-	old, err := issuer(c, arn)
-	if err != nil {
-		return err
-	}
-	p := *old
-	if err := fn(&p); err != nil {
-		return err
-	}
-	return store.OIDCProviders.Put(c.Tx, &p)
-}
-
 func registerIssuers(r *registry) {
 	const sort = "oidc-provider"
 	wire.Handle(r, writes("CreateOpenIDConnectProvider", sort), createIssuer)
@@ -51,7 +39,7 @@ func registerIssuers(r *registry) {
 	})
 	wire.Handle(r, reads("ListOpenIDConnectProviders", sort), func(c *action.Call, _ *iam.ListOpenIDConnectProvidersRequest) (*iam.ListOpenIDConnectProvidersResponse, error) {
 		out := &iam.ListOpenIDConnectProvidersResponse{OpenIDConnectProviderList: []*iam.OpenIDConnectProviderListEntry{}}
-		for p := range store.OIDCProviders.Prefix(c.Tx, "id", issuerARN(c.Account, "")) {
+		for _, p := range issuersOf(c) {
 			out.OpenIDConnectProviderList = append(out.OpenIDConnectProviderList, &iam.OpenIDConnectProviderListEntry{Arn: &p.ID})
 		}
 		return out, nil
@@ -61,50 +49,45 @@ func registerIssuers(r *registry) {
 		if err != nil {
 			return nil, err
 		}
-		return done[iam.DeleteOpenIDConnectProviderResult](store.OIDCProviders.Delete(c.Tx, p.ID))
+		return nil, store.OIDCProviders.Delete(c.Tx, p.ID)
 	})
 	wire.Handle(r, writes("UpdateOpenIDConnectProviderThumbprint", sort), func(c *action.Call, in *iam.UpdateOpenIDConnectProviderThumbprintRequest) (*iam.UpdateOpenIDConnectProviderThumbprintResult, error) {
-		return done[iam.UpdateOpenIDConnectProviderThumbprintResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+		return nil, issuers.change(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
 			p.Thumbprints, err = thumbprints(in.ThumbprintList)
 			return err
-		}))
+		})
 	})
 	wire.Handle(r, writes("AddClientIDToOpenIDConnectProvider", sort), func(c *action.Call, in *iam.AddClientIDToOpenIDConnectProviderRequest) (*iam.AddClientIDToOpenIDConnectProviderResult, error) {
-		return done[iam.AddClientIDToOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
+		return nil, issuers.change(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
 			p.Clients, err = clients(append(slices.Clone(p.Clients), *in.ClientID))
 			return err
-		}))
+		})
 	})
 	wire.Handle(r, writes("RemoveClientIDFromOpenIDConnectProvider", sort), func(c *action.Call, in *iam.RemoveClientIDFromOpenIDConnectProviderRequest) (*iam.RemoveClientIDFromOpenIDConnectProviderResult, error) {
-		return done[iam.RemoveClientIDFromOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) error {
+		return nil, issuers.change(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) error {
 			p.Clients = without(p.Clients, *in.ClientID)
 			return nil
-		}))
+		})
 	})
 	wire.Handle(r, writes("TagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.TagOpenIDConnectProviderRequest) (*iam.TagOpenIDConnectProviderResult, error) {
-		return done[iam.TagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
-			p.Tags, err = retagged(p.Tags, in.RequestTags(), nil)
-			return err
-		}))
+		return nil, issuers.tag(c, *in.OpenIDConnectProviderArn, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagOpenIDConnectProvider", sort), func(c *action.Call, in *iam.UntagOpenIDConnectProviderRequest) (*iam.UntagOpenIDConnectProviderResult, error) {
-		return done[iam.UntagOpenIDConnectProviderResult](changeIssuer(c, *in.OpenIDConnectProviderArn, func(p *model.OIDCProvider) (err error) {
-			p.Tags, err = retagged(p.Tags, nil, in.RemovedTagKeys())
-			return err
-		}))
+		return nil, issuers.tag(c, *in.OpenIDConnectProviderArn, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListOpenIDConnectProviderTags", sort), func(c *action.Call, in *iam.ListOpenIDConnectProviderTagsRequest) (*iam.ListOpenIDConnectProviderTagsResponse, error) {
-		p, err := issuer(c, *in.OpenIDConnectProviderArn)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, p.ID, p.Tags, in.Marker, in.MaxItems)
+		rows, truncated, next, err := issuers.listTags(c, *in.OpenIDConnectProviderArn, in.Marker, in.MaxItems)
 		return &iam.ListOpenIDConnectProviderTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 }
 
+// issuersOf returns the providers of the caller's account.
+func issuersOf(c *action.Call) []*model.OIDCProvider {
+	return slices.Collect(store.OIDCProviders.Prefix(c, "id", issuerARN(c.Account, "")))
+}
+
 // listed is a list that is never nil.
-func listed(s []string) []string { return mapped(s, same) }
+func listed(s []string) []string { return kit.Map(s, same) }
 
 // issuerARN names an account's provider of an issuer, whose URL is without https://.
 func issuerARN(account, issuer string) string {
@@ -119,11 +102,10 @@ func issuerName(url string) string {
 // IssuerOf returns what an account has of the issuer of a token, by the URL that the token names; nil if it does
 // not trust it.
 func IssuerOf(r store.Reader, account, issuer string) *model.OIDCProvider {
-	name, secure := strings.CutPrefix(issuer, "https://")
-	if !secure {
+	if !strings.HasPrefix(issuer, "https://") {
 		return nil
 	}
-	return store.OIDCProviders.Get(r, issuerARN(account, strings.TrimSuffix(name, "/")))
+	return store.OIDCProviders.Get(r, issuerARN(account, issuerName(issuer)))
 }
 
 func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*iam.CreateOpenIDConnectProviderResponse, error) {
@@ -136,7 +118,7 @@ func createIssuer(c *action.Call, in *iam.CreateOpenIDConnectProviderRequest) (*
 	if store.OIDCProviders.Get(c.Tx, p.ID) != nil {
 		return nil, exists("Provider with url %s already exists.", *in.Url)
 	}
-	if err := limit("OpenIdConnectProvidersPerAccount", number(c, store.OIDCProviders, issuerARN(c.Account, "")), maxIssuers); err != nil {
+	if err := limit("OpenIdConnectProvidersPerAccount", len(issuersOf(c)), maxIssuers); err != nil {
 		return nil, err
 	}
 	if p.Clients, err = clients(in.ClientIDList); err != nil {

@@ -1,13 +1,13 @@
 package iam
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -45,15 +45,12 @@ func profileOf(c *action.Call, p *model.InstanceProfile) *iam.InstanceProfile {
 	return out
 }
 
+func profileList(c *action.Call, all []*model.InstanceProfile) []*iam.InstanceProfile {
+	return kit.Map(all, func(p *model.InstanceProfile) *iam.InstanceProfile { return profileOf(c, p) })
+}
+
 func createProfile(c *action.Call, in *iam.CreateInstanceProfileRequest) (*iam.CreateInstanceProfileResponse, error) {
-	if err := checkName("instanceProfileName", *in.InstanceProfileName); err != nil {
-		return nil, err
-	}
-	path, err := checkPath(in.Path)
-	if err != nil {
-		return nil, err
-	}
-	tags, err := withTags(nil, in.RequestTags())
+	path, tags, err := checkNew("instanceProfileName", *in.InstanceProfileName, in.Path, in.RequestTags())
 	if err != nil {
 		return nil, err
 	}
@@ -61,12 +58,8 @@ func createProfile(c *action.Call, in *iam.CreateInstanceProfileRequest) (*iam.C
 		return nil, err
 	}
 	p := &model.InstanceProfile{ID: newID("AIPA"), Account: c.Account, Name: *in.InstanceProfileName, Path: path, Created: c.Now(), Tags: tags}
-	if err := store.InstanceProfiles.Put(c.Tx, p); errors.Is(err, store.ErrExists) {
-		return nil, exists("Instance Profile %s already exists.", p.Name)
-	} else if err != nil {
-		return nil, err
-	}
-	return &iam.CreateInstanceProfileResponse{InstanceProfile: profileOf(c, p)}, nil
+	err = existsAs(store.InstanceProfiles.Put(c.Tx, p), "Instance Profile %s already exists.", p.Name)
+	return &iam.CreateInstanceProfileResponse{InstanceProfile: profileOf(c, p)}, err
 }
 
 func profileName(p *model.InstanceProfile) string { return folded(p.Name) }
@@ -79,10 +72,7 @@ func listProfiles(c *action.Call, in *iam.ListInstanceProfilesRequest) (*iam.Lis
 		}
 	}
 	rows, truncated, next, err := page(c, "ListInstanceProfiles", in.Marker, in.MaxItems, all, profileName)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListInstanceProfilesResponse{InstanceProfiles: mapped(rows, func(p *model.InstanceProfile) *iam.InstanceProfile { return profileOf(c, p) }), IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListInstanceProfilesResponse{InstanceProfiles: profileList(c, rows), IsTruncated: truncated, Marker: next}, err
 }
 
 func listProfilesForRole(c *action.Call, in *iam.ListInstanceProfilesForRoleRequest) (*iam.ListInstanceProfilesForRoleResponse, error) {
@@ -91,12 +81,8 @@ func listProfilesForRole(c *action.Call, in *iam.ListInstanceProfilesForRoleRequ
 		return nil, err
 	}
 	all := slices.Collect(store.InstanceProfiles.By(c.Tx, "role", role.ID))
-	slices.SortFunc(all, func(a, b *model.InstanceProfile) int { return strings.Compare(profileName(a), profileName(b)) })
 	rows, truncated, next, err := page(c, "profiles"+role.ID, in.Marker, in.MaxItems, all, profileName)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListInstanceProfilesForRoleResponse{InstanceProfiles: mapped(rows, func(p *model.InstanceProfile) *iam.InstanceProfile { return profileOf(c, p) }), IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListInstanceProfilesForRoleResponse{InstanceProfiles: profileList(c, rows), IsTruncated: truncated, Marker: next}, err
 }
 
 func deleteProfile(c *action.Call, in *iam.DeleteInstanceProfileRequest) (*iam.DeleteInstanceProfileResult, error) {
@@ -107,39 +93,33 @@ func deleteProfile(c *action.Call, in *iam.DeleteInstanceProfileRequest) (*iam.D
 	if p.Role != "" {
 		return nil, conflict("Cannot delete entity, must remove roles from instance profile first.")
 	}
-	return done[iam.DeleteInstanceProfileResult](store.InstanceProfiles.Delete(c.Tx, p.ID))
+	return nil, store.InstanceProfiles.Delete(c.Tx, p.ID)
 }
 
 func addRoleToProfile(c *action.Call, in *iam.AddRoleToInstanceProfileRequest) (*iam.AddRoleToInstanceProfileResult, error) {
-	old, err := findProfile(c, *in.InstanceProfileName)
-	if err != nil {
-		return nil, err
-	}
-	role, err := roles.get(c, *in.RoleName)
-	if err != nil {
-		return nil, err
-	}
-	if old.Role != "" {
-		return nil, limit("InstanceSessionsPerInstanceProfile", 1, 1)
-	}
-	p := *old
-	p.Role = role.ID
-	return done[iam.AddRoleToInstanceProfileResult](store.InstanceProfiles.Put(c.Tx, &p))
+	return nil, profiles.change(c, *in.InstanceProfileName, func(p *model.InstanceProfile) error {
+		role, err := roles.get(c, *in.RoleName)
+		if err != nil {
+			return err
+		}
+		if p.Role != "" {
+			return limit("InstanceSessionsPerInstanceProfile", 1, 1)
+		}
+		p.Role = role.ID
+		return nil
+	})
 }
 
 func removeRoleFromProfile(c *action.Call, in *iam.RemoveRoleFromInstanceProfileRequest) (*iam.RemoveRoleFromInstanceProfileResult, error) {
-	old, err := findProfile(c, *in.InstanceProfileName)
-	if err != nil {
-		return nil, err
-	}
-	role, err := roles.get(c, *in.RoleName)
-	if err != nil {
-		return nil, err
-	}
-	if old.Role != role.ID {
-		return nil, noSuchEntity("The role with name %s is not in the instance profile %s.", role.Name, old.Name)
-	}
-	p := *old
-	p.Role = ""
-	return done[iam.RemoveRoleFromInstanceProfileResult](store.InstanceProfiles.Put(c.Tx, &p))
+	return nil, profiles.change(c, *in.InstanceProfileName, func(p *model.InstanceProfile) error {
+		role, err := roles.get(c, *in.RoleName)
+		if err != nil {
+			return err
+		}
+		if p.Role != role.ID {
+			return noSuchEntity("The role with name %s is not in the instance profile %s.", role.Name, p.Name)
+		}
+		p.Role = ""
+		return nil
+	})
 }

@@ -2,7 +2,6 @@ package iam
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -12,7 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/ptr"
 )
 
 // general are the actions that are not about a single resource. Policies can only allow them on "*".
@@ -42,17 +40,8 @@ var nameMembers = map[string]string{
 	"instance-profile": "InstanceProfileName",
 }
 
-// request reads the members of a request by their names.
-type request struct{ reflect.Value }
-
-func (r request) text(name string) string {
-	if f := r.FieldByName(name); f.IsValid() {
-		if s, ok := f.Interface().(*string); ok {
-			return ptr.Val(s)
-		}
-	}
-	return ""
-}
+// withPath are the actions that create a resource at the request's Path.
+var withPath = []string{"CreateGroup", "CreateInstanceProfile", "CreatePolicy", "CreateRole", "CreateUser"}
 
 // resources returns what a request is about, as policies see it. types has the resource type of each action.
 func resources(types map[string]string) func(*action.Call, string, wire.Input) []wire.Resource {
@@ -60,51 +49,51 @@ func resources(types map[string]string) func(*action.Call, string, wire.Input) [
 		if slices.Contains(general, name) {
 			return nil
 		}
-		r := request{reflect.ValueOf(in).Elem()}
-		target := wire.Resource{ARN: targetOf(c, r, name, types[name])}.With("iam:PolicyARN", r.text("PolicyArn")).
-			With("iam:PermissionsBoundary", r.text("PermissionsBoundary")).With("iam:AWSServiceName", r.text("AWSServiceName"))
+		text := func(member string) string { return kit.Member(in, member) }
+		target := wire.Resource{ARN: targetOf(c, text, name, types[name])}.With("iam:PolicyARN", text("PolicyArn")).
+			With("iam:PermissionsBoundary", text("PermissionsBoundary")).With("iam:AWSServiceName", text("AWSServiceName"))
 		if i := identityAt(c, target.ARN); i != nil && slices.Contains(withBoundary, name) {
 			target = target.With("iam:PermissionsBoundary", i.Boundary)
 		}
 		switch name {
 		case "UpdateUser", "UpdateGroup": // it must also be allowed on the new ARN, which will have the same tags
 			next := ResourceNamed(c, target.ARN)
-			if next.ARN = renamed(target.ARN, r.text("NewPath"), r.text("New"+nameMembers[types[name]])); next.ARN != target.ARN {
+			if next.ARN = renamed(target.ARN, text("NewPath"), text("New"+nameMembers[types[name]])); next.ARN != target.ARN {
 				return []wire.Resource{target, next}
 			}
 		case "AddRoleToInstanceProfile":
-			return []wire.Resource{target, kit.PassRole(existing(c, model.IAMRole, r.text("RoleName")), "ec2.amazonaws.com", "")}
+			return []wire.Resource{target, kit.PassRole(existing(c, model.IAMRole, text("RoleName")), "ec2.amazonaws.com", "")}
 		}
 		return []wire.Resource{target}
 	}
 }
 
-// targetOf returns the ARN of the resource that a request acts on.
-func targetOf(c *action.Call, r request, name, resourceType string) string {
-	path, called := cmp.Or(r.text("Path"), "/"), r.text(nameMembers[resourceType])
+// targetOf returns the ARN of the resource that a request acts on. text returns a member of the request.
+func targetOf(c *action.Call, text func(member string) string, name, resourceType string) string {
+	path, called := cmp.Or(text("Path"), "/"), text(nameMembers[resourceType])
 	switch {
-	case resourceType == "mfa" && arn.Is(r.text("SerialNumber")):
-		return r.text("SerialNumber")
+	case resourceType == "mfa" && arn.Is(text("SerialNumber")):
+		return text("SerialNumber")
 	case resourceType == "mfa":
-		return serial(c.Account, path, r.text("VirtualMFADeviceName"))
-	case resourceType == "oidc-provider" && arn.Is(r.text("OpenIDConnectProviderArn")):
-		return r.text("OpenIDConnectProviderArn")
+		return serial(c.Account, path, text("VirtualMFADeviceName"))
+	case resourceType == "oidc-provider" && arn.Is(text("OpenIDConnectProviderArn")):
+		return text("OpenIDConnectProviderArn")
 	case resourceType == "oidc-provider":
-		return issuerARN(c.Account, issuerName(r.text("Url")))
-	case r.text("AWSServiceName") != "":
-		service := r.text("AWSServiceName")
-		return arn.IAM(c.Account, model.IAMRole+servicePath+service+"/"+serviceRoleName(service, r.text("CustomSuffix")))
-	case taskForm.MatchString(r.text("DeletionTaskId")):
-		task := r.text("DeletionTaskId")
+		return issuerARN(c.Account, issuerName(text("Url")))
+	case text("AWSServiceName") != "":
+		service := text("AWSServiceName")
+		return arn.IAM(c.Account, model.IAMRole+servicePath+service+"/"+serviceRoleName(service, text("CustomSuffix")))
+	case taskForm.MatchString(text("DeletionTaskId")):
+		task := text("DeletionTaskId")
 		return arn.IAM(c.Account, model.IAMRole+task[len("task"):strings.LastIndexByte(task, '/')])
-	case r.text("PolicySourceArn") != "":
-		return r.text("PolicySourceArn")
-	case resourceType == "policy" && r.text("PolicyArn") != "":
-		return r.text("PolicyArn")
-	case strings.HasPrefix(name, "Create") && r.FieldByName("Path").IsValid():
+	case text("PolicySourceArn") != "":
+		return text("PolicySourceArn")
+	case resourceType == "policy" && text("PolicyArn") != "":
+		return text("PolicyArn")
+	case slices.Contains(withPath, name):
 		return arn.IAM(c.Account, resourceType+path+called)
 	case name == "GetAccessKeyLastUsed":
-		if k := store.AccessKeys.Get(c, r.text("AccessKeyId")); k != nil && k.Account == c.Account {
+		if k := store.AccessKeys.Get(c, text("AccessKeyId")); k != nil && k.Account == c.Account {
 			called = k.User
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -28,7 +29,7 @@ func registerRoles(r *registry) {
 	wire.Handle(r, writes("UpdateRoleDescription", "role"), updateRoleDescription)
 	wire.Handle(r, writes("UpdateAssumeRolePolicy", "role"), updateAssumeRolePolicy)
 	wire.Handle(r, writes("DeleteRole", "role"), func(c *action.Call, in *iam.DeleteRoleRequest) (*iam.DeleteRoleResult, error) {
-		return done[iam.DeleteRoleResult](roles.remove(c, *in.RoleName, func(i *model.Identity) error {
+		return nil, roles.remove(c, *in.RoleName, func(i *model.Identity) error {
 			if linked(i) {
 				return errProtected(i.Name)
 			}
@@ -36,7 +37,7 @@ func registerRoles(r *registry) {
 				return conflict("Cannot delete entity, must remove roles from instance profile first.")
 			}
 			return nil
-		}))
+		})
 	})
 }
 
@@ -67,10 +68,7 @@ func bindTrust(c *action.Call, document string) (string, error) {
 
 func createRole(c *action.Call, in *iam.CreateRoleRequest) (*iam.CreateRoleResponse, error) {
 	i, err := roles.create(c, in.RoleName, in.Path, in.PermissionsBoundary, in.RequestTags(), func(i *model.Identity) (err error) {
-		i.Role = model.RoleDescription{Description: ptr.Val(in.Description), MaxSession: defaultSession}
-		if in.MaxSessionDuration != nil {
-			i.Role.MaxSession = int(*in.MaxSessionDuration)
-		}
+		i.Role = model.RoleDescription{Description: ptr.Val(in.Description), MaxSession: int(ptr.Or(in.MaxSessionDuration, defaultSession))}
 		if linked(i) {
 			return invalid("The path %s is for roles of services: CreateServiceLinkedRole makes them.", servicePath)
 		}
@@ -85,32 +83,25 @@ func createRole(c *action.Call, in *iam.CreateRoleRequest) (*iam.CreateRoleRespo
 
 func listRoles(c *action.Call, in *iam.ListRolesRequest) (*iam.ListRolesResponse, error) {
 	rows, truncated, next, err := page(c, "ListRoles", in.Marker, in.MaxItems, roles.list(c, in.PathPrefix), nameOf)
-	if err != nil {
-		return nil, err
-	}
-	listed := mapped(rows, func(i *model.Identity) *iam.Role { return listedRole(c, i) })
-	return &iam.ListRolesResponse{Roles: listed, IsTruncated: truncated, Marker: next}, nil
+	listed := kit.Map(rows, func(i *model.Identity) *iam.Role { return listedRole(c, i) })
+	return &iam.ListRolesResponse{Roles: listed, IsTruncated: truncated, Marker: next}, err
 }
 
 // describeRole changes what a role has besides other identities.
 func describeRole(c *action.Call, name string, fn func(*model.RoleDescription)) error {
 	return roles.change(c, name, func(i *model.Identity) error {
-		d := i.Role
-		fn(&d)
-		i.Role = d
+		fn(&i.Role)
 		return nil
 	})
 }
 
 func updateRole(c *action.Call, in *iam.UpdateRoleRequest) (*iam.UpdateRoleResponse, error) {
-	return done[iam.UpdateRoleResponse](describeRole(c, *in.RoleName, func(d *model.RoleDescription) {
-		if in.Description != nil {
-			d.Description = *in.Description
-		}
+	return nil, describeRole(c, *in.RoleName, func(d *model.RoleDescription) {
+		ptr.Assign(&d.Description, in.Description)
 		if in.MaxSessionDuration != nil {
 			d.MaxSession = int(*in.MaxSessionDuration)
 		}
-	}))
+	})
 }
 
 func updateRoleDescription(c *action.Call, in *iam.UpdateRoleDescriptionRequest) (*iam.UpdateRoleDescriptionResponse, error) {
@@ -129,5 +120,5 @@ func updateAssumeRolePolicy(c *action.Call, in *iam.UpdateAssumeRolePolicyReques
 	if err != nil {
 		return nil, err
 	}
-	return done[iam.UpdateAssumeRolePolicyResult](describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Trust = trust }))
+	return nil, describeRole(c, *in.RoleName, func(d *model.RoleDescription) { d.Trust = trust })
 }

@@ -1,8 +1,6 @@
 package iam
 
 import (
-	"crypto/rand"
-	"encoding/hex"
 	"reflect"
 	"regexp"
 	"strings"
@@ -13,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -103,9 +102,7 @@ func deleteServiceLinkedRole(c *action.Call, in *iam.DeleteServiceLinkedRoleRequ
 	if !linked(i) {
 		return nil, apierr.New("InvalidInput", "%s is no service-linked role: DeleteRole deletes it.", i.Name)
 	}
-	var id [16]byte
-	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
-	task := "task" + i.Path + i.Name + "/" + hex.EncodeToString(id[:])
+	task := "task" + i.Path + i.Name + "/" + strings.ReplaceAll(ids.UUID(), "-", "")
 	return &iam.DeleteServiceLinkedRoleResponse{DeletionTaskId: &task}, store.Identities.Delete(c.Tx, i.ID)
 }
 

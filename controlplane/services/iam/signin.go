@@ -1,6 +1,7 @@
 package iam
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -46,7 +47,7 @@ func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity
 		return nil, err
 	}
 	if right, err := hasHash(ctx, hash, in.Password); err != nil || !right || l == nil {
-		return nil, firstError(err, wrong)
+		return nil, cmp.Or[error](err, wrong)
 	}
 	guessing.right(whose)
 	devices := devicesOf(v, l.Account, l.Holder)
@@ -77,15 +78,12 @@ func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity
 		}
 		used := *row
 		if fresh != nil {
-			changed, err := setPassword(row, fresh, now)
-			if err != nil {
+			if err := setPassword(&used, fresh, now); err != nil {
 				return err
 			}
-			used = *changed
-			used.Reset = false
 		}
 		used.Used = now
-		if err := useOne(tx, devicesOf(tx, l.Account, l.Holder), in.Code); err != nil {
+		if err := useCode(tx, devicesOf(tx, l.Account, l.Holder), in.Code); err != nil {
 			if errors.Is(err, errWrongCode) {
 				return wrong
 			}
@@ -119,21 +117,4 @@ func loginNamed(r store.Reader, account, user string) (*model.Login, string) {
 		return nil, ""
 	}
 	return loginOf(r, a.ID, i.ID), i.Name
-}
-
-// useOne uses up a code of any one of some devices, if there are any.
-func useOne(tx *store.Tx, devices []*model.MFADevice, code string) error {
-	if len(devices) == 0 {
-		return nil
-	}
-	if err := guessing.begin(devices[0].ID, tx.Now()); err != nil {
-		return err
-	}
-	for _, d := range devices {
-		if used, ok := use(d, code, tx.Now()); ok {
-			guessing.right(devices[0].ID)
-			return store.MFADevices.Put(tx, used)
-		}
-	}
-	return errWrongCode
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/arn"
@@ -137,10 +138,8 @@ func (s *simulation) run(c *action.Call, in *iam.SimulatePrincipalPolicyRequest)
 		}
 	}
 	rows, truncated, next, err := page(c, "Simulate", in.Marker, in.MaxItems, all, func(p pair) string { return p.key })
-	if err != nil {
-		return nil, err
-	}
-	return &iam.SimulatePolicyResponse{IsTruncated: truncated, Marker: next, EvaluationResults: mapped(rows, func(p pair) *iam.EvaluationResult { return s.decide(p.action, p.resource) })}, nil
+	results := kit.Map(rows, func(p pair) *iam.EvaluationResult { return s.decide(p.action, p.resource) })
+	return &iam.SimulatePolicyResponse{EvaluationResults: results, IsTruncated: truncated, Marker: next}, err
 }
 
 // prepare reads what a request says besides its own policies.
@@ -185,11 +184,10 @@ func (s *simulation) prepare(in *iam.SimulatePrincipalPolicyRequest) error {
 	}
 	s.context = keysOfPrincipal(s.principal).With(given)
 	all := slices.Clone(s.policies.Identity)
-	if s.policies.Boundary != nil {
-		all = append(all, *s.policies.Boundary)
-	}
-	if s.policies.Resource != nil {
-		all = append(all, *s.policies.Resource)
+	for _, p := range []*policy.Attached{s.policies.Boundary, s.policies.Resource} {
+		if p != nil {
+			all = append(all, *p)
+		}
 	}
 	s.keys = keysIn(all)
 	return nil

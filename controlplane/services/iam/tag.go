@@ -6,102 +6,71 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
 func registerTags(r *registry) {
 	wire.Handle(r, writes("TagUser", "user"), func(c *action.Call, in *iam.TagUserRequest) (*iam.TagUserResult, error) {
-		return done[iam.TagUserResult](users.tag(c, *in.UserName, in.RequestTags(), nil))
+		return nil, users.editor().tag(c, *in.UserName, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagUser", "user"), func(c *action.Call, in *iam.UntagUserRequest) (*iam.UntagUserResult, error) {
-		return done[iam.UntagUserResult](users.tag(c, *in.UserName, nil, in.RemovedTagKeys()))
+		return nil, users.editor().tag(c, *in.UserName, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListUserTags", "user"), func(c *action.Call, in *iam.ListUserTagsRequest) (*iam.ListUserTagsResponse, error) {
-		i, err := users.get(c, *in.UserName)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, i.ID, i.Tags, in.Marker, in.MaxItems)
+		rows, truncated, next, err := users.editor().listTags(c, *in.UserName, in.Marker, in.MaxItems)
 		return &iam.ListUserTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 	wire.Handle(r, writes("TagRole", "role"), func(c *action.Call, in *iam.TagRoleRequest) (*iam.TagRoleResult, error) {
-		return done[iam.TagRoleResult](roles.tag(c, *in.RoleName, in.RequestTags(), nil))
+		return nil, roles.editor().tag(c, *in.RoleName, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagRole", "role"), func(c *action.Call, in *iam.UntagRoleRequest) (*iam.UntagRoleResult, error) {
-		return done[iam.UntagRoleResult](roles.tag(c, *in.RoleName, nil, in.RemovedTagKeys()))
+		return nil, roles.editor().tag(c, *in.RoleName, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListRoleTags", "role"), func(c *action.Call, in *iam.ListRoleTagsRequest) (*iam.ListRoleTagsResponse, error) {
-		i, err := roles.get(c, *in.RoleName)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, i.ID, i.Tags, in.Marker, in.MaxItems)
+		rows, truncated, next, err := roles.editor().listTags(c, *in.RoleName, in.Marker, in.MaxItems)
 		return &iam.ListRoleTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 	wire.Handle(r, writes("TagPolicy", "policy"), func(c *action.Call, in *iam.TagPolicyRequest) (*iam.TagPolicyResult, error) {
-		return done[iam.TagPolicyResult](tagPolicy(c, *in.PolicyArn, in.RequestTags(), nil))
+		return nil, ownPolicies.tag(c, *in.PolicyArn, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagPolicy", "policy"), func(c *action.Call, in *iam.UntagPolicyRequest) (*iam.UntagPolicyResult, error) {
-		return done[iam.UntagPolicyResult](tagPolicy(c, *in.PolicyArn, nil, in.RemovedTagKeys()))
+		return nil, ownPolicies.tag(c, *in.PolicyArn, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListPolicyTags", "policy"), func(c *action.Call, in *iam.ListPolicyTagsRequest) (*iam.ListPolicyTagsResponse, error) {
-		p, err := findPolicy(c, *in.PolicyArn)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, p.ID, p.Tags, in.Marker, in.MaxItems)
+		all := ownPolicies
+		all.find = findPolicy // AWS managed policies too
+		rows, truncated, next, err := all.listTags(c, *in.PolicyArn, in.Marker, in.MaxItems)
 		return &iam.ListPolicyTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 	wire.Handle(r, writes("TagInstanceProfile", "instance-profile"), func(c *action.Call, in *iam.TagInstanceProfileRequest) (*iam.TagInstanceProfileResult, error) {
-		return done[iam.TagInstanceProfileResult](tagProfile(c, *in.InstanceProfileName, in.RequestTags(), nil))
+		return nil, profiles.tag(c, *in.InstanceProfileName, in.RequestTags(), nil)
 	})
 	wire.Handle(r, writes("UntagInstanceProfile", "instance-profile"), func(c *action.Call, in *iam.UntagInstanceProfileRequest) (*iam.UntagInstanceProfileResult, error) {
-		return done[iam.UntagInstanceProfileResult](tagProfile(c, *in.InstanceProfileName, nil, in.RemovedTagKeys()))
+		return nil, profiles.tag(c, *in.InstanceProfileName, nil, in.RemovedTagKeys())
 	})
 	wire.Handle(r, reads("ListInstanceProfileTags", "instance-profile"), func(c *action.Call, in *iam.ListInstanceProfileTagsRequest) (*iam.ListInstanceProfileTagsResponse, error) {
-		p, err := findProfile(c, *in.InstanceProfileName)
-		if err != nil {
-			return nil, err
-		}
-		rows, truncated, next, err := tagPage(c, p.ID, p.Tags, in.Marker, in.MaxItems)
+		rows, truncated, next, err := profiles.listTags(c, *in.InstanceProfileName, in.Marker, in.MaxItems)
 		return &iam.ListInstanceProfileTagsResponse{Tags: rows, IsTruncated: truncated, Marker: next}, err
 	})
 }
 
-func (k kind) tag(c *action.Call, name string, more []wire.Tag, keys []string) error {
-	return k.change(c, name, func(i *model.Identity) (err error) {
-		i.Tags, err = retagged(i.Tags, more, keys)
+// tag adds some tags to a row and removes some keys. kit.Taggable cannot, because IAM has its own errors. See withTags.
+func (e editor[R]) tag(c *action.Call, reference string, more []wire.Tag, keys []string) error {
+	return e.change(c, reference, func(row *R) (err error) {
+		_, tags := e.tags(row)
+		*tags, err = withTags(tagRule.Remove(*tags, keys), more)
 		return err
 	})
 }
 
-func tagPolicy(c *action.Call, arn string, more []wire.Tag, keys []string) error {
-	old, err := ownPolicy(c, arn)
+// listTags returns a page of a row's tags.
+func (e editor[R]) listTags(c *action.Call, reference string, marker *string, items *int64) ([]*iam.Tag, *bool, *string, error) {
+	row, err := e.find(c, reference)
 	if err != nil {
-		return err
+		return nil, nil, nil, err
 	}
-	p := *old
-	if p.Tags, err = retagged(p.Tags, more, keys); err != nil {
-		return err
-	}
-	return store.ManagedPolicies.Put(c.Tx, &p)
-}
-
-func tagProfile(c *action.Call, name string, more []wire.Tag, keys []string) error {
-	old, err := findProfile(c, name)
-	if err != nil {
-		return err
-	}
-	p := *old
-	if p.Tags, err = retagged(p.Tags, more, keys); err != nil {
-		return err
-	}
-	return store.InstanceProfiles.Put(c.Tx, &p)
-}
-
-func tagPage(c *action.Call, id string, t model.Tags, marker *string, items *int64) ([]*iam.Tag, *bool, *string, error) {
-	return page(c, "tags"+id, marker, items, tagsOf(t), func(t *iam.Tag) string { return *t.Key })
+	id, tags := e.tags(row)
+	return page(c, "tags"+id, marker, items, tagsOf(*tags), func(t *iam.Tag) string { return *t.Key })
 }
 
 // In IAM, keys that differ only in case are the same key.
@@ -117,11 +86,6 @@ func withTags(have model.Tags, more []wire.Tag) (model.Tags, error) {
 		return nil, apierr.New(tagRule.Invalid, "Duplicate tag keys found. Please note that Tag keys are case insensitive.")
 	}
 	return out, err
-}
-
-// retagged returns tags with more, and without some keys.
-func retagged(have model.Tags, more []wire.Tag, keys []string) (model.Tags, error) {
-	return withTags(tagRule.Remove(have, keys), more)
 }
 
 // tagsOf returns tags in the order of their keys. It returns nil for none, because IAM then leaves the member out.

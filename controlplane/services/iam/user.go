@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
@@ -37,30 +38,18 @@ func createUser(c *action.Call, in *iam.CreateUserRequest) (*iam.CreateUserRespo
 }
 
 func getUser(c *action.Call, in *iam.GetUserRequest) (*iam.GetUserResponse, error) {
-	if in.UserName != nil {
-		i, err := users.get(c, *in.UserName)
-		if err != nil {
-			return nil, err
-		}
-		return &iam.GetUserResponse{User: enteredUser(c, i)}, nil
-	}
-	i, err := self(c)
+	i, err := userOrSelf(c, in.UserName)
 	if err != nil {
 		return nil, err
 	}
-	if i != nil {
-		return &iam.GetUserResponse{User: enteredUser(c, i)}, nil
+	if i == nil {
+		return &iam.GetUserResponse{User: rootUser(c)}, nil
 	}
-	return &iam.GetUserResponse{User: rootUser(c)}, nil
-}
-
-// enteredUser is a user with when they last signed in to the console.
-func enteredUser(c *action.Call, i *model.Identity) *iam.User {
 	u := userOf(i)
 	if l := loginOf(c.Tx, c.Account, i.ID); l != nil && !l.Used.IsZero() {
 		u.PasswordLastUsed = &l.Used
 	}
-	return u
+	return &iam.GetUserResponse{User: u}, nil
 }
 
 // rootUser is the account's root, shown as a user.
@@ -74,10 +63,7 @@ func rootUser(c *action.Call) *iam.User {
 
 func listUsers(c *action.Call, in *iam.ListUsersRequest) (*iam.ListUsersResponse, error) {
 	rows, truncated, next, err := page(c, "ListUsers", in.Marker, in.MaxItems, users.list(c, in.PathPrefix), nameOf)
-	if err != nil {
-		return nil, err
-	}
-	return &iam.ListUsersResponse{Users: mapped(rows, listedUser), IsTruncated: truncated, Marker: next}, nil
+	return &iam.ListUsersResponse{Users: kit.Map(rows, listedUser), IsTruncated: truncated, Marker: next}, err
 }
 
 // updateUser renames a user. The access keys go on working, under the new name.
@@ -87,7 +73,7 @@ func updateUser(c *action.Call, in *iam.UpdateUserRequest) (*iam.UpdateUserResul
 		return nil, err
 	}
 	if err := users.rename(c, *in.UserName, in.NewUserName, in.NewPath); err != nil || in.NewUserName == nil {
-		return done[iam.UpdateUserResult](err)
+		return nil, err
 	}
 	for _, k := range keysOf(c, old.Name) {
 		changed := *k
@@ -100,7 +86,7 @@ func updateUser(c *action.Call, in *iam.UpdateUserRequest) (*iam.UpdateUserResul
 }
 
 func deleteUser(c *action.Call, in *iam.DeleteUserRequest) (*iam.DeleteUserResult, error) {
-	return done[iam.DeleteUserResult](users.remove(c, *in.UserName, func(i *model.Identity) error {
+	return nil, users.remove(c, *in.UserName, func(i *model.Identity) error {
 		switch {
 		case len(i.Groups) > 0:
 			return conflict("Cannot delete entity, must remove users from group first.")
@@ -112,5 +98,5 @@ func deleteUser(c *action.Call, in *iam.DeleteUserRequest) (*iam.DeleteUserResul
 			return conflict("Cannot delete entity, must deactivate MFA device first.")
 		}
 		return nil
-	}))
+	})
 }
