@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -29,7 +30,11 @@ func checkAlias(name string) error {
 	return nil
 }
 
+// alias returns an alias that the caller may change.
 func alias(c *action.Call, name string) (*model.KMSAlias, error) {
+	if err := checkAlias(name); err != nil {
+		return nil, err
+	}
 	a := store.KMSAliases.Get(c, envelope.AliasID(c.Account, c.Region, name))
 	if a == nil {
 		return nil, apierr.New("NotFoundException", "Alias %s is not found.", c.ARN("kms", apierr.Clip(name)))
@@ -69,11 +74,7 @@ func (a *API) createAlias(c *action.Call, in *kms.CreateAliasRequest) (*kms.Crea
 }
 
 func (a *API) updateAlias(c *action.Call, in *kms.UpdateAliasRequest) (*kms.UpdateAliasResult, error) {
-	name := ptr.Val(in.AliasName)
-	if err := checkAlias(name); err != nil {
-		return nil, err
-	}
-	row, err := alias(c, name)
+	row, err := alias(c, ptr.Val(in.AliasName))
 	if err != nil {
 		return nil, err
 	}
@@ -87,11 +88,7 @@ func (a *API) updateAlias(c *action.Call, in *kms.UpdateAliasRequest) (*kms.Upda
 }
 
 func (a *API) deleteAlias(c *action.Call, in *kms.DeleteAliasRequest) (*kms.DeleteAliasResult, error) {
-	name := ptr.Val(in.AliasName)
-	if err := checkAlias(name); err != nil {
-		return nil, err
-	}
-	row, err := alias(c, name)
+	row, err := alias(c, ptr.Val(in.AliasName))
 	if err != nil {
 		return nil, err
 	}
@@ -107,21 +104,14 @@ func (a *API) listAliases(c *action.Call, in *kms.ListAliasesRequest) (*kms.List
 		}
 		of = k.ID
 	}
-	own := envelope.AliasID(c.Account, c.Region, "")
-	all := func(yield func(*model.KMSAlias) bool) {
-		for x := range store.KMSAliases.From(c, own) {
-			if !strings.HasPrefix(x.ID, own) || (of == "" || x.Key == of) && !yield(x) {
-				return
-			}
-		}
-	}
-	rows, next, more, err := page(c, "ListAliases"+of, in.Limit, in.Marker, 50, all, func(x *model.KMSAlias) string { return x.ID })
-	if err != nil {
-		return nil, err
-	}
-	out := &kms.ListAliasesResponse{Aliases: []*kms.AliasListEntry{}, NextMarker: next, Truncated: more}
-	for _, x := range rows {
-		out.Aliases = append(out.Aliases, &kms.AliasListEntry{AliasName: &x.Name, AliasArn: new(x.ARN()), TargetKeyId: &x.Key, CreationDate: &x.Created, LastUpdatedDate: &x.Updated})
-	}
-	return out, nil
+	rows, next, more, err := page(c, in.Limit, in.Marker, 50, kit.Listing[*model.KMSAlias]{
+		Name: "ListAliases" + of, Rows: store.KMSAliases.Prefix(c, "id", envelope.AliasID(c.Account, c.Region, "")),
+		Key:   func(x *model.KMSAlias) string { return x.ID },
+		Match: func(x *model.KMSAlias) bool { return of == "" || x.Key == of },
+	})
+	return &kms.ListAliasesResponse{Aliases: kit.Map(rows, toAlias), NextMarker: next, Truncated: more}, err
+}
+
+func toAlias(x *model.KMSAlias) *kms.AliasListEntry {
+	return &kms.AliasListEntry{AliasName: &x.Name, AliasArn: new(x.ARN()), TargetKeyId: &x.Key, CreationDate: &x.Created, LastUpdatedDate: &x.Updated}
 }

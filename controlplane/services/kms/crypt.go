@@ -1,6 +1,7 @@
 package kms
 
 import (
+	"cmp"
 	"crypto/rand"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -33,15 +34,20 @@ func (a *API) encrypt(c *action.Call, in *kms.EncryptRequest) (*kms.EncryptRespo
 	if err := checkAlgorithm(in.EncryptionAlgorithm); err != nil {
 		return nil, err
 	}
-	k, err := key(c, in.KeyId)
+	keyARN, blob, err := a.encrypted(c, in.KeyId, in.Plaintext, in.EncryptionContext)
+	return &kms.EncryptResponse{CiphertextBlob: blob, KeyId: &keyARN, EncryptionAlgorithm: new(symmetric)}, err
+}
+
+// encrypted encrypts data under the key that a request names.
+func (a *API) encrypted(c *action.Call, keyID *string, plain []byte, context map[string]string) (keyARN string, blob []byte, err error) {
+	k, err := key(c, keyID)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	blob, err := envelope.Encrypt(a.keys, k, in.Plaintext, in.EncryptionContext)
-	if err != nil {
-		return nil, unsealed(err)
+	if blob, err = envelope.Encrypt(a.keys, k, plain, context); err != nil {
+		return "", nil, unsealed(err)
 	}
-	return &kms.EncryptResponse{CiphertextBlob: blob, KeyId: new(k.ARN()), EncryptionAlgorithm: new(symmetric)}, nil
+	return k.ARN(), blob, nil
 }
 
 // opened decrypts something. keyID is the key that the caller expects it to be encrypted under, if any.
@@ -67,10 +73,7 @@ func (a *API) opened(c *action.Call, blob []byte, keyID *string, context map[str
 }
 
 func (a *API) decrypt(c *action.Call, in *kms.DecryptRequest) (*kms.DecryptResponse, error) {
-	if err := checkAlgorithm(in.EncryptionAlgorithm); err != nil {
-		return nil, err
-	}
-	if err := checkRecipient(in.Recipient); err != nil {
+	if err := cmp.Or(checkAlgorithm(in.EncryptionAlgorithm), checkRecipient(in.Recipient)); err != nil {
 		return nil, err
 	}
 	k, plain, err := a.opened(c, in.CiphertextBlob, in.KeyId, in.EncryptionContext)
@@ -102,44 +105,33 @@ func (a *API) reEncrypt(c *action.Call, in *kms.ReEncryptRequest) (*kms.ReEncryp
 }
 
 // dataKey makes a key of the size that a request wants, and encrypts it.
-func (a *API) dataKey(c *action.Call, keyID, spec *string, size *int64, context map[string]string) (k *model.KMSKey, plain, blob []byte, err error) {
+func (a *API) dataKey(c *action.Call, keyID, spec *string, size *int64, context map[string]string) (keyARN string, plain, blob []byte, err error) {
 	n := ptr.Val(size)
 	switch {
 	case (spec == nil) == (size == nil):
-		return nil, nil, nil, invalid("Please specify either number of bytes or key spec.")
+		return "", nil, nil, invalid("Please specify either number of bytes or key spec.")
 	case ptr.Val(spec) == kms.DataKeySpecAES256:
 		n = 32
 	case ptr.Val(spec) == kms.DataKeySpecAES128:
 		n = 16
 	}
-	if k, err = key(c, keyID); err != nil {
-		return nil, nil, nil, err
-	}
 	plain = make([]byte, n)
 	_, _ = rand.Read(plain)
-	if blob, err = envelope.Encrypt(a.keys, k, plain, context); err != nil {
-		return nil, nil, nil, unsealed(err)
-	}
-	return k, plain, blob, nil
+	keyARN, blob, err = a.encrypted(c, keyID, plain, context)
+	return keyARN, plain, blob, err
 }
 
 func (a *API) generateDataKey(c *action.Call, in *kms.GenerateDataKeyRequest) (*kms.GenerateDataKeyResponse, error) {
 	if err := checkRecipient(in.Recipient); err != nil {
 		return nil, err
 	}
-	k, plain, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
-	if err != nil {
-		return nil, err
-	}
-	return &kms.GenerateDataKeyResponse{KeyId: new(k.ARN()), Plaintext: plain, CiphertextBlob: blob}, nil
+	keyARN, plain, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
+	return &kms.GenerateDataKeyResponse{KeyId: &keyARN, Plaintext: plain, CiphertextBlob: blob}, err
 }
 
 func (a *API) generateDataKeyWithoutPlaintext(c *action.Call, in *kms.GenerateDataKeyWithoutPlaintextRequest) (*kms.GenerateDataKeyWithoutPlaintextResponse, error) {
-	k, _, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
-	if err != nil {
-		return nil, err
-	}
-	return &kms.GenerateDataKeyWithoutPlaintextResponse{KeyId: new(k.ARN()), CiphertextBlob: blob}, nil
+	keyARN, _, blob, err := a.dataKey(c, in.KeyId, in.KeySpec, in.NumberOfBytes, in.EncryptionContext)
+	return &kms.GenerateDataKeyWithoutPlaintextResponse{KeyId: &keyARN, CiphertextBlob: blob}, err
 }
 
 func (a *API) generateRandom(_ *action.Call, in *kms.GenerateRandomRequest) (*kms.GenerateRandomResponse, error) {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,10 +19,7 @@ import (
 )
 
 func (a *API) createGrant(c *action.Call, in *kms.CreateGrantRequest) (*kms.CreateGrantResponse, error) {
-	k, err := own(c, in.KeyId)
-	if err == nil {
-		err = usableForGrants(k)
-	}
+	k, err := lasting(c, in.KeyId)
 	if err != nil {
 		return nil, err
 	}
@@ -58,20 +56,11 @@ func bindPrincipal(c *action.Call, principal *string) (string, error) {
 	return bound, nil
 }
 
-func usableForGrants(k *model.KMSKey) error {
-	if !k.Deletion.IsZero() {
-		return apierr.New("KMSInvalidStateException", "%s is pending deletion.", k.ARN())
-	}
-	return nil
-}
-
 func toGrant(c *action.Call, g *model.KMSGrant) *kms.GrantListEntry {
 	out := &kms.GrantListEntry{
 		KeyId: new(g.ARNOf("kms", "key/"+g.Key)), GrantId: &g.ID, Name: &g.Name, CreationDate: &g.Created,
 		GranteePrincipal: new(iam.ShowPrincipal(c, g.Grantee)), IssuingAccount: new(arn.Root(g.Account)), Operations: g.Operations,
-	}
-	if g.Retiring != "" {
-		out.RetiringPrincipal = new(iam.ShowPrincipal(c, g.Retiring))
+		RetiringPrincipal: ptr.NonZero(iam.ShowPrincipal(c, g.Retiring)),
 	}
 	if g.Equals != nil || g.Subset != nil {
 		out.Constraints = &kms.GrantConstraints{EncryptionContextEquals: g.Equals, EncryptionContextSubset: g.Subset}
@@ -80,22 +69,12 @@ func toGrant(c *action.Call, g *model.KMSGrant) *kms.GrantListEntry {
 }
 
 func grants(c *action.Call, name string, limit *int64, marker *string, all iter.Seq[*model.KMSGrant], match func(*model.KMSGrant) bool) (*kms.ListGrantsResponse, error) {
-	some := func(yield func(*model.KMSGrant) bool) {
-		for g := range all {
-			if g.OwnedBy(c.Account, c.Region) && match(g) && !yield(g) {
-				return
-			}
-		}
-	}
-	rows, next, more, err := page(c, name, limit, marker, 50, some, func(g *model.KMSGrant) string { return g.ID })
-	if err != nil {
-		return nil, err
-	}
-	out := &kms.ListGrantsResponse{Grants: []*kms.GrantListEntry{}, NextMarker: next, Truncated: more}
-	for _, g := range rows {
-		out.Grants = append(out.Grants, toGrant(c, g))
-	}
-	return out, nil
+	rows, next, more, err := page(c, limit, marker, 50, kit.Listing[*model.KMSGrant]{
+		Name: name, Rows: all, Key: func(g *model.KMSGrant) string { return g.ID },
+		Match: func(g *model.KMSGrant) bool { return g.OwnedBy(c.Account, c.Region) && match(g) },
+	})
+	entries := kit.Map(rows, func(g *model.KMSGrant) *kms.GrantListEntry { return toGrant(c, g) })
+	return &kms.ListGrantsResponse{Grants: entries, NextMarker: next, Truncated: more}, err
 }
 
 func (a *API) listGrants(c *action.Call, in *kms.ListGrantsRequest) (*kms.ListGrantsResponse, error) {

@@ -2,13 +2,13 @@ package kms
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -111,25 +111,18 @@ func (a *API) describeKey(c *action.Call, in *kms.DescribeKeyRequest) (*kms.Desc
 }
 
 func (a *API) listKeys(c *action.Call, in *kms.ListKeysRequest) (*kms.ListKeysResponse, error) {
-	rows, next, more, err := page(c, "ListKeys", in.Limit, in.Marker, 100, store.KMSKeys.By(c, "owner", store.Key(c.Account, c.Region)), func(k *model.KMSKey) string { return k.ID })
-	if err != nil {
-		return nil, err
-	}
-	out := &kms.ListKeysResponse{Keys: []*kms.KeyListEntry{}, NextMarker: next, Truncated: more}
-	for _, k := range rows {
-		out.Keys = append(out.Keys, &kms.KeyListEntry{KeyId: &k.ID, KeyArn: new(k.ARN())})
-	}
-	return out, nil
+	rows, next, more, err := page(c, in.Limit, in.Marker, 100, kit.Listing[*model.KMSKey]{
+		Name: "ListKeys", Rows: store.KMSKeys.By(c, "owner", store.Key(c.Account, c.Region)), Key: func(k *model.KMSKey) string { return k.ID },
+	})
+	keys := kit.Map(rows, func(k *model.KMSKey) *kms.KeyListEntry { return &kms.KeyListEntry{KeyId: &k.ID, KeyArn: new(k.ARN())} })
+	return &kms.ListKeysResponse{Keys: keys, NextMarker: next, Truncated: more}, err
 }
 
 func (a *API) updateKeyDescription(c *action.Call, in *kms.UpdateKeyDescriptionRequest) (*kms.UpdateKeyDescriptionResult, error) {
-	k, err := lasting(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	next.Description = ptr.Val(in.Description)
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) error {
+		k.Description = ptr.Val(in.Description)
+		return nil
+	})
 }
 
 func (a *API) enableKey(c *action.Call, in *kms.EnableKeyRequest) (*kms.EnableKeyResult, error) {
@@ -141,20 +134,14 @@ func (a *API) disableKey(c *action.Call, in *kms.DisableKeyRequest) (*kms.Disabl
 }
 
 func disable(c *action.Call, keyID *string, disabled bool) error {
-	k, err := lasting(c, keyID)
-	if err != nil {
-		return err
-	}
-	next := *k
-	next.Disabled = disabled
-	return store.KMSKeys.Put(c.Tx, &next)
+	return edit(c, keyID, func(k *model.KMSKey) error {
+		k.Disabled = disabled
+		return nil
+	})
 }
 
 func (a *API) scheduleKeyDeletion(c *action.Call, in *kms.ScheduleKeyDeletionRequest) (*kms.ScheduleKeyDeletionResponse, error) {
-	days := int64(firstWindow)
-	if in.PendingWindowInDays != nil {
-		days = *in.PendingWindowInDays
-	}
+	days := ptr.Or(in.PendingWindowInDays, firstWindow)
 	if days < 7 || days > 30 {
 		return nil, invalid("PendingWindowInDays is %d: a number from 7 to 30 is wanted.", days)
 	}
@@ -162,12 +149,11 @@ func (a *API) scheduleKeyDeletion(c *action.Call, in *kms.ScheduleKeyDeletionReq
 	if err != nil {
 		return nil, err
 	}
-	next := *k
-	next.Disabled, next.Window = true, int(days) // it is disabled if the deletion is cancelled
-	next.Deletion = c.Now().AddDate(0, 0, int(days))
+	k.Disabled, k.Window = true, int(days) // it is disabled if the deletion is cancelled
+	k.Deletion = c.Now().AddDate(0, 0, int(days))
 	return &kms.ScheduleKeyDeletionResponse{
-		KeyId: new(k.ARN()), DeletionDate: &next.Deletion, KeyState: new(state(&next)), PendingWindowInDays: &days,
-	}, store.KMSKeys.Put(c.Tx, &next)
+		KeyId: new(k.ARN()), DeletionDate: &k.Deletion, KeyState: new(state(k)), PendingWindowInDays: &days,
+	}, store.KMSKeys.Put(c.Tx, k)
 }
 
 func (a *API) cancelKeyDeletion(c *action.Call, in *kms.CancelKeyDeletionRequest) (*kms.CancelKeyDeletionResponse, error) {
@@ -178,52 +164,32 @@ func (a *API) cancelKeyDeletion(c *action.Call, in *kms.CancelKeyDeletionRequest
 	if k.Deletion.IsZero() {
 		return nil, apierr.New("KMSInvalidStateException", "%s is not pending deletion.", k.ARN())
 	}
-	next := *k
-	next.Deletion, next.Window = time.Time{}, 0
-	return &kms.CancelKeyDeletionResponse{KeyId: new(k.ARN())}, store.KMSKeys.Put(c.Tx, &next)
-}
-
-// changeable returns a key whose rotation can be changed.
-func changeable(c *action.Call, keyID *string) (*model.KMSKey, error) {
-	k, err := lasting(c, keyID)
-	if err == nil {
-		err = envelope.Usable(k)
-	}
-	return k, err
+	k.Deletion, k.Window = time.Time{}, 0
+	return &kms.CancelKeyDeletionResponse{KeyId: new(k.ARN())}, store.KMSKeys.Put(c.Tx, k)
 }
 
 func (a *API) enableKeyRotation(c *action.Call, in *kms.EnableKeyRotationRequest) (*kms.EnableKeyRotationResult, error) {
-	days := int64(defaultCycle)
-	if in.RotationPeriodInDays != nil {
-		days = *in.RotationPeriodInDays
-	}
-	if days < 90 || days > 2560 {
-		return nil, invalid("RotationPeriodInDays is %d: a number from 90 to 2560 is wanted.", days)
-	}
-	k, err := changeable(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	next.RotateDays = int(days)
-	if k.RotateDays == 0 {
-		next.Rotates = c.Now()
-	}
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) error {
+		if k.RotateDays == 0 {
+			k.Rotates = c.Now()
+		}
+		k.RotateDays = int(ptr.Or(in.RotationPeriodInDays, defaultCycle))
+		return envelope.Usable(k)
+	})
 }
 
 func (a *API) disableKeyRotation(c *action.Call, in *kms.DisableKeyRotationRequest) (*kms.DisableKeyRotationResult, error) {
-	k, err := changeable(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	next.RotateDays, next.Rotates = 0, time.Time{}
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) error {
+		k.RotateDays, k.Rotates = 0, time.Time{}
+		return envelope.Usable(k)
+	})
 }
 
 func (a *API) rotateKeyOnDemand(c *action.Call, in *kms.RotateKeyOnDemandRequest) (*kms.RotateKeyOnDemandResponse, error) {
-	k, err := changeable(c, in.KeyId)
+	k, err := own(c, in.KeyId)
+	if err == nil {
+		err = envelope.Usable(k)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -236,11 +202,10 @@ func (a *API) rotateKeyOnDemand(c *action.Call, in *kms.RotateKeyOnDemandRequest
 	if times >= maxOnDemand {
 		return nil, apierr.New("LimitExceededException", "%s was rotated on demand %d times, which is the limit.", k.ARN(), times)
 	}
-	next := *k
-	if err := envelope.Rotate(a.keys, &next, c.Now(), true); err != nil {
+	if err := envelope.Rotate(a.keys, k, c.Now(), true); err != nil {
 		return nil, unsealed(err)
 	}
-	return &kms.RotateKeyOnDemandResponse{KeyId: &k.ID}, store.KMSKeys.Put(c.Tx, &next)
+	return &kms.RotateKeyOnDemandResponse{KeyId: &k.ID}, store.KMSKeys.Put(c.Tx, k)
 }
 
 func (a *API) getKeyRotationStatus(c *action.Call, in *kms.GetKeyRotationStatusRequest) (*kms.GetKeyRotationStatusResponse, error) {
@@ -263,11 +228,10 @@ func (a *API) listKeyRotations(c *action.Call, in *kms.ListKeyRotationsRequest) 
 	if err != nil {
 		return nil, err
 	}
-	var all iter.Seq[model.KMSMaterial] = slices.Values(k.Materials[1:])
-	rows, next, more, err := page(c, "ListKeyRotations"+k.ID, in.Limit, in.Marker, 100, all, func(m model.KMSMaterial) string { return m.Made.UTC().Format("20060102150405.000000000") })
-	if err != nil {
-		return nil, err
-	}
+	rows, next, more, err := page(c, in.Limit, in.Marker, 100, kit.Listing[model.KMSMaterial]{
+		Name: "ListKeyRotations" + k.ID, Rows: slices.Values(k.Materials[1:]),
+		Key: func(m model.KMSMaterial) string { return m.Made.UTC().Format("20060102150405.000000000") },
+	})
 	out := &kms.ListKeyRotationsResponse{Rotations: []*kms.RotationsListEntry{}, NextMarker: next, Truncated: more}
 	for _, m := range rows {
 		kind := kms.RotationTypeAUTOMATIC
@@ -276,5 +240,5 @@ func (a *API) listKeyRotations(c *action.Call, in *kms.ListKeyRotationsRequest) 
 		}
 		out.Rotations = append(out.Rotations, &kms.RotationsListEntry{KeyId: &k.ID, RotationDate: &m.Made, RotationType: &kind})
 	}
-	return out, nil
+	return out, err
 }

@@ -3,7 +3,6 @@
 package kms
 
 import (
-	"iter"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -12,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 	"github.com/micacloud/mica/internal/seal"
@@ -90,13 +90,17 @@ func key(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	return nil, apierr.New("NotFoundException", "Key '%s' does not exist", apierr.Clip(ptr.Val(keyID)))
 }
 
-// own is key for a change that keys which the cloud manages do not take.
+// own returns a copy of a key, for the caller to change and store. It refuses keys that the cloud manages.
 func own(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	k, err := key(c, keyID)
-	if err == nil && k.Managed {
-		err = apierr.New("AccessDeniedException", "%s is managed by this cloud and cannot be changed. Create a key of your own for what is to be yours to change.", k.ARN())
+	if err != nil {
+		return nil, err
 	}
-	return k, err
+	if k.Managed {
+		return nil, apierr.New("AccessDeniedException",
+			"%s is managed by this cloud and cannot be changed. Create a key of your own for what is to be yours to change.", k.ARN())
+	}
+	return new(*k), nil
 }
 
 // lasting is own for a change that a key which is about to be deleted does not take.
@@ -108,13 +112,25 @@ func lasting(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	return k, err
 }
 
+// edit stores a changed copy of a key that is not pending deletion.
+func edit(c *action.Call, keyID *string, change func(*model.KMSKey) error) error {
+	k, err := lasting(c, keyID)
+	if err != nil {
+		return err
+	}
+	if err := change(k); err != nil {
+		return err
+	}
+	return store.KMSKeys.Put(c.Tx, k)
+}
+
 func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
 
-// page returns a page of rows that come in the order of their keys. usual is the size if the request gives none.
-func page[R any](c *action.Call, name string, limit *int64, marker *string, usual int64, all iter.Seq[R], key func(R) string) ([]R, *string, *bool, error) {
+// page returns a page of a listing, the next marker, and whether there is more. usual is the size if the request gives none.
+func page[R any](c *action.Call, limit *int64, marker *string, usual int64, l kit.Listing[R]) ([]R, *string, *bool, error) {
 	pager := kit.Pager{Max: 1000, Default: usual, Invalid: "ValidationException", BadToken: "InvalidMarkerException"}
-	rows, next, err := kit.Page(c, pager, limit, marker, kit.Listing[R]{Name: name, Rows: all, Key: key})
+	rows, next, err := kit.Page(c, pager, limit, marker, l)
 	return rows, next, new(next != nil), err
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -54,15 +53,9 @@ func (a *API) putKeyPolicy(c *action.Call, in *kms.PutKeyPolicyRequest) (*kms.Pu
 	if err := checkPolicyName(in.PolicyName); err != nil {
 		return nil, err
 	}
-	k, err := lasting(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	if err := setPolicy(c, &next, ptr.Val(in.Policy), in.BypassPolicyLockoutSafetyCheck); err != nil {
-		return nil, err
-	}
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) error {
+		return setPolicy(c, k, ptr.Val(in.Policy), in.BypassPolicyLockoutSafetyCheck)
+	})
 }
 
 func (a *API) getKeyPolicy(c *action.Call, in *kms.GetKeyPolicyRequest) (*kms.GetKeyPolicyResponse, error) {

@@ -3,7 +3,6 @@ package kms
 import (
 	"cmp"
 	"maps"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
@@ -50,11 +50,10 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	case *kms.ListAliasesRequest: // its KeyId is only a filter
 		return nil
 	}
-	member := reflect.ValueOf(in).Elem().FieldByName("KeyId")
-	if !member.IsValid() {
-		return nil
+	if keyID := kit.Member(in, "KeyId"); keyID != "" {
+		return []wire.Resource{withRequest(keyResource(c, name, keyID), in)}
 	}
-	return []wire.Resource{withRequest(keyResource(c, name, ptr.Val(member.Interface().(*string))), in)}
+	return nil
 }
 
 // keyResource returns the permission for an operation on the key with an id, an alias or an ARN.

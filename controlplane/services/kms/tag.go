@@ -8,7 +8,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
 )
 
@@ -23,25 +22,17 @@ func resourceTags(c *action.Call, a arn.ARN) model.Tags {
 }
 
 func (a *API) tagResource(c *action.Call, in *kms.TagResourceRequest) (*kms.TagResourceResult, error) {
-	k, err := lasting(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	if next.Tags, err = tagRule.Add(k.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) (err error) {
+		k.Tags, err = tagRule.Add(k.Tags, in.RequestTags())
+		return err
+	})
 }
 
 func (a *API) untagResource(c *action.Call, in *kms.UntagResourceRequest) (*kms.UntagResourceResult, error) {
-	k, err := lasting(c, in.KeyId)
-	if err != nil {
-		return nil, err
-	}
-	next := *k
-	next.Tags = tagRule.Remove(k.Tags, in.RemovedTagKeys())
-	return nil, store.KMSKeys.Put(c.Tx, &next)
+	return nil, edit(c, in.KeyId, func(k *model.KMSKey) error {
+		k.Tags = tagRule.Remove(k.Tags, in.RemovedTagKeys())
+		return nil
+	})
 }
 
 func (a *API) listResourceTags(c *action.Call, in *kms.ListResourceTagsRequest) (*kms.ListResourceTagsResponse, error) {
@@ -50,6 +41,8 @@ func (a *API) listResourceTags(c *action.Call, in *kms.ListResourceTagsRequest) 
 		return nil, err
 	}
 	all := kit.TagList(k.Tags, func(key, value *string) *kms.Tag { return &kms.Tag{TagKey: key, TagValue: value} })
-	rows, next, more, err := page(c, "ListResourceTags"+k.ID, in.Limit, in.Marker, 50, slices.Values(all), func(t *kms.Tag) string { return *t.TagKey })
+	rows, next, more, err := page(c, in.Limit, in.Marker, 50, kit.Listing[*kms.Tag]{
+		Name: "ListResourceTags" + k.ID, Rows: slices.Values(all), Key: func(t *kms.Tag) string { return *t.TagKey },
+	})
 	return &kms.ListResourceTagsResponse{Tags: append([]*kms.Tag{}, rows...), NextMarker: next, Truncated: more}, err
 }

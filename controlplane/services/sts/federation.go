@@ -6,7 +6,6 @@ import (
 	"regexp"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
@@ -34,19 +33,10 @@ func getFederationToken(c *action.Call, in *sts.GetFederationTokenRequest) (*sts
 	if err := limit(c, &s, c.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
-	usual, most := defaultToken, maxToken
-	if c.Identity.IsRoot() {
-		usual, most = maxRootToken, maxRootToken
-	}
-	if err := until(&s, in.DurationSeconds, usual, most); err != nil {
-		return nil, err
-	}
-	out, err := auth.NewSession(c.Tx, c.Account, c.Identity.User, s)
-	if err != nil {
-		return nil, err
-	}
+	keys, err := issueForCaller(c, s, in.DurationSeconds)
 	who := action.Identity{Account: c.Account, User: c.Identity.User, Session: &s}
-	return &sts.GetFederationTokenResponse{Credentials: credentials(out, s), FederatedUser: &sts.FederatedUser{FederatedUserId: new(c.Account + ":" + s.Federated), Arn: new(who.ARN())}}, nil
+	user := &sts.FederatedUser{FederatedUserId: new(c.Account + ":" + s.Federated), Arn: new(who.ARN())}
+	return &sts.GetFederationTokenResponse{Credentials: keys, FederatedUser: user}, err
 }
 
 func invalidToken(format string, args ...any) error {
@@ -105,10 +95,7 @@ func assumeRoleWithWebIdentity(c *action.Call, in *sts.AssumeRoleWithWebIdentity
 	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
-	if err := until(&s, in.DurationSeconds, min(defaultSession, role.Role.MaxSession), role.Role.MaxSession); err != nil {
-		return nil, err
-	}
-	keys, user, err := issueForRole(c, role, s)
+	keys, user, err := issueForRole(c, role, s, in.DurationSeconds, role.Role.MaxSession)
 	return &sts.AssumeRoleWithWebIdentityResponse{
 		Credentials: keys, AssumedRoleUser: user, SourceIdentity: ptr.NonZero(a.sourceIdentity),
 		SubjectFromWebIdentityToken: new(t.text("sub")), Provider: new(t.text("iss")), Audience: &t.audience,

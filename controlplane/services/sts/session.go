@@ -55,22 +55,25 @@ func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleRespo
 	if err := limit(c, &s, role.Account, in.Policy, in.PolicyArns); err != nil {
 		return nil, err
 	}
-	if err := until(&s, in.DurationSeconds, min(defaultSession, most), most); err != nil {
-		return nil, err
-	}
-	keys, user, err := issueForRole(c, role, s)
+	keys, user, err := issueForRole(c, role, s, in.DurationSeconds, most)
 	return &sts.AssumeRoleResponse{Credentials: keys, AssumedRoleUser: user, SourceIdentity: ptr.NonZero(a.sourceIdentity)}, err
 }
 
-// issueForRole returns the credentials of a role's new session.
-func issueForRole(c *action.Call, role *model.Identity, s action.Session) (*sts.Credentials, *sts.AssumedRoleUser, error) {
+// issueForRole returns the credentials of a role's new session, which may last up to most seconds.
+func issueForRole(c *action.Call, role *model.Identity, s action.Session, seconds *int64, most int) (*sts.Credentials, *sts.AssumedRoleUser, error) {
 	s.Role, s.RoleName = role.ID, role.Name
-	out, err := auth.NewSession(c.Tx, role.Account, "", s)
-	if err != nil {
-		return nil, nil, err
-	}
 	who := action.Identity{Account: role.Account, Session: &s}
-	return credentials(out, s), &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}, nil
+	keys, err := issue(c, who, ptr.Or(seconds, int64(min(defaultSession, most))), most)
+	return keys, &sts.AssumedRoleUser{AssumedRoleId: new(role.ID + ":" + s.Name), Arn: new(who.ARN())}, err
+}
+
+// issueForCaller returns the credentials of a new session of the calling user or root.
+func issueForCaller(c *action.Call, s action.Session, seconds *int64) (*sts.Credentials, error) {
+	who := action.Identity{Account: c.Account, User: c.Identity.User, Session: &s}
+	if c.Identity.IsRoot() {
+		return issue(c, who, ptr.Or(seconds, maxRootToken), maxRootToken)
+	}
+	return issue(c, who, ptr.Or(seconds, defaultToken), maxToken)
 }
 
 // limit gives a session policies of its own.
@@ -102,21 +105,19 @@ func givenCode(c *action.Call, serial, code *string) (bool, error) {
 	return true, iam.UseCode(c, *serial, *code)
 }
 
-// until sets a session's end.
-func until(s *action.Session, asked *int64, usual, most int) error {
-	seconds := int64(usual)
-	if asked != nil {
-		seconds = *asked
-	}
+// issue sets the end of an identity's session, and returns the session's credentials.
+func issue(c *action.Call, who action.Identity, seconds int64, most int) (*sts.Credentials, error) {
 	if seconds < leastSession || seconds > int64(most) {
-		return invalid("The requested DurationSeconds %d is out of bounds: it is %d to %d here.", seconds, leastSession, most)
+		return nil, invalid("The requested DurationSeconds %d is out of bounds: it is %d to %d here.", seconds, leastSession, most)
 	}
+	s := *who.Session
 	s.Ends = s.Issued.Add(time.Duration(seconds) * time.Second)
-	return nil
-}
-
-func credentials(t *auth.Temporary, s action.Session) *sts.Credentials {
-	return &sts.Credentials{AccessKeyId: &t.AccessKey, SecretAccessKey: &t.Secret, SessionToken: &t.Token, Expiration: new(s.Ends.Truncate(time.Second))}
+	t, err := auth.NewSession(c.Tx, who.Account, who.User, s)
+	if err != nil {
+		return nil, err
+	}
+	expiration := s.Ends.Truncate(time.Second)
+	return &sts.Credentials{AccessKeyId: &t.AccessKey, SecretAccessKey: &t.Secret, SessionToken: &t.Token, Expiration: &expiration}, nil
 }
 
 // getSessionToken gives out credentials that may do what the caller may, for a time.
@@ -128,20 +129,10 @@ func getSessionToken(c *action.Call, in *sts.GetSessionTokenRequest) (*sts.GetSe
 	if err != nil {
 		return nil, err
 	}
-	usual, most := defaultToken, maxToken
-	if c.Identity.IsRoot() {
-		usual, most = maxRootToken, maxRootToken
-	}
 	s := action.Session{Issued: c.Now(), By: c.Identity.AccessKey}
 	if given {
 		s.MFA = c.Now()
 	}
-	if err := until(&s, in.DurationSeconds, usual, most); err != nil {
-		return nil, err
-	}
-	out, err := auth.NewSession(c.Tx, c.Account, c.Identity.User, s)
-	if err != nil {
-		return nil, err
-	}
-	return &sts.GetSessionTokenResponse{Credentials: credentials(out, s)}, nil
+	keys, err := issueForCaller(c, s, in.DurationSeconds)
+	return &sts.GetSessionTokenResponse{Credentials: keys}, err
 }
