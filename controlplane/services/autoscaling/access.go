@@ -2,7 +2,6 @@ package autoscaling
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,10 +68,8 @@ func withRequestKeys(group wire.Resource, g *model.ScalingGroup, in wire.Input) 
 	switch in := in.(type) {
 	case *autoscaling.DeleteAutoScalingGroupType:
 		return group.With("autoscaling:ForceDelete", strconv.FormatBool(ptr.Val(in.ForceDelete)))
-	case *autoscaling.AttachLoadBalancerTargetGroupsType:
-		return withTargets(group, in.TargetGroupARNs)
-	case *autoscaling.DetachLoadBalancerTargetGroupsType:
-		return withTargets(group, in.TargetGroupARNs)
+	case *autoscaling.AttachLoadBalancerTargetGroupsType, *autoscaling.DetachLoadBalancerTargetGroupsType:
+		return withTargets(group, kit.Members(in, "TargetGroupARNs"))
 	case *autoscaling.AttachTrafficSourcesType:
 		return withTargets(group, identifiers(in.TrafficSources))
 	case *autoscaling.DetachTrafficSourcesType:
@@ -93,26 +90,16 @@ func withRequestKeys(group wire.Resource, g *model.ScalingGroup, in wire.Input) 
 
 // groupOfRequest returns the group that a request's handler acts on.
 func groupOfRequest(c *action.Call, in wire.Input) *model.ScalingGroup {
-	var name, instance *string
-	if f := reflect.ValueOf(in).Elem().FieldByName("AutoScalingGroupName"); f.IsValid() {
-		name, _ = f.Interface().(*string)
+	name := kit.Member(in, "AutoScalingGroupName")
+	switch in.(type) {
+	case *autoscaling.DeletePolicyType, *autoscaling.ExecutePolicyType, *autoscaling.GetPredictiveScalingForecastType:
+		name = groupOfPolicy(name, kit.Member(in, "PolicyName"))
+	case *autoscaling.TerminateInstanceInAutoScalingGroupType, *autoscaling.SetInstanceHealthQuery:
+		if _, g, err := memberOf(c, kit.Member(in, "InstanceId")); err == nil {
+			return g
+		}
 	}
-	switch in := in.(type) {
-	case *autoscaling.DeletePolicyType:
-		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
-	case *autoscaling.ExecutePolicyType:
-		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
-	case *autoscaling.GetPredictiveScalingForecastType:
-		name = new(groupOfPolicy(ptr.Val(name), ptr.Val(in.PolicyName)))
-	case *autoscaling.TerminateInstanceInAutoScalingGroupType:
-		instance = in.InstanceId
-	case *autoscaling.SetInstanceHealthQuery:
-		instance = in.InstanceId
-	}
-	if _, g, err := memberOf(c, ptr.Val(instance)); err == nil {
-		return g
-	}
-	return groupOrNew(c, ptr.Val(name))
+	return groupOrNew(c, name)
 }
 
 // groupOrNew returns the caller's group with a name, or a placeholder for a group that does not exist yet.

@@ -198,6 +198,7 @@ func TestUnauthorizedMembersAreRefused(t *testing.T) {
 		{"StartInstanceRefresh", "AutoScalingGroupName=web&Strategy=ReplaceRootVolume", "ReplaceRootVolume"},
 		{"UpdateAutoScalingGroup", "AutoScalingGroupName=web&CapacityReservationSpecification.CapacityReservationTarget." +
 			"CapacityReservationIds.member.1=cr-1", "CapacityReservation"},
+		{"UpdateAutoScalingGroup", "AutoScalingGroupName=web&DesiredCapacityType=vcpu", "DesiredCapacityType"},
 	} {
 		s.refused("", test.member, test.action, test.form)
 	}

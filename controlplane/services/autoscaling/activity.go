@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -75,14 +76,8 @@ func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitie
 		return fmt.Sprintf("%t %020d %s", !a.Ended.IsZero(), math.MaxInt64-a.Began.UnixNano(), a.ID)
 	}
 	shown, next, err := pageOf(c, "DescribeScalingActivities", rows, place, in.MaxRecords, in.NextToken)
-	if err != nil {
-		return nil, err
-	}
-	out := &autoscaling.ActivitiesType{Activities: []*autoscaling.Activity{}, NextToken: next}
-	for _, a := range shown {
-		out.Activities = append(out.Activities, toActivity(c, a))
-	}
-	return out, nil
+	activities := kit.Map(shown, func(a *model.ScalingActivity) *autoscaling.Activity { return toActivity(c, a) })
+	return &autoscaling.ActivitiesType{Activities: activities, NextToken: next}, err
 }
 
 // activityFilter returns a function that reports whether a filter excludes an activity. Time bounds are inclusive.

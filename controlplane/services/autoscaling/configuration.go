@@ -1,6 +1,7 @@
 package autoscaling
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -34,8 +35,6 @@ func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurati
 		return nil, apierr.New("LimitExceeded", "The account has %d launch configurations, which is the most that it may have.", maxConfigurations)
 	case in.InstanceId != nil:
 		return nil, invalid("A launch configuration cannot be made from an instance here. Make a launch template from it by GetLaunchTemplateData.")
-	case ptr.Val(in.ClassicLinkVPCId) != "" || len(in.ClassicLinkVPCSecurityGroups) > 0:
-		return nil, invalid("ClassicLink is not supported.")
 	case ptr.Val(in.SpotPrice) != "" && !c.Knows(5):
 		return nil, store.ErrUpgrading
 	case ptr.Val(in.ImageId) == "" || ptr.Val(in.InstanceType) == "":
@@ -60,37 +59,27 @@ func describeConfigurations(c *action.Call, in *autoscaling.LaunchConfigurationN
 	}
 	out := &autoscaling.LaunchConfigurationsType{LaunchConfigurations: []*autoscaling.LaunchConfiguration{}, NextToken: next}
 	for _, l := range rows {
-		shown := &autoscaling.LaunchConfiguration{ // what has no value is shown as empty
-			KeyName: new(""), UserData: new(""), KernelId: new(""), RamdiskId: new(""), SecurityGroups: []string{}, ClassicLinkVPCSecurityGroups: []string{},
-			BlockDeviceMappings: []*autoscaling.BlockDeviceMapping{}, InstanceMonitoring: &autoscaling.InstanceMonitoring{Enabled: new(true)}, EbsOptimized: new(false),
-		}
-		var said autoscaling.CreateLaunchConfigurationType
-		if err := json.Unmarshal(l.Parameters, &said); err != nil {
+		var stored autoscaling.CreateLaunchConfigurationType
+		if err := json.Unmarshal(l.Parameters, &stored); err != nil {
 			return nil, err
 		}
-		shown.LaunchConfigurationName, shown.LaunchConfigurationARN, shown.CreatedTime = &l.Name, new(configurationARN(l)), &l.Created
-		shown.ImageId, shown.InstanceType, shown.IamInstanceProfile = said.ImageId, said.InstanceType, said.IamInstanceProfile
-		shown.AssociatePublicIpAddress, shown.PlacementTenancy, shown.MetadataOptions = said.AssociatePublicIpAddress, said.PlacementTenancy, said.MetadataOptions
-		for _, x := range []struct{ to, from **string }{{&shown.KeyName, &said.KeyName}, {&shown.UserData, &said.UserData}, {&shown.KernelId, &said.KernelId}, {&shown.RamdiskId, &said.RamdiskId}} {
-			if *x.from != nil {
-				*x.to = *x.from
-			}
-		}
-		if said.SecurityGroups != nil {
-			shown.SecurityGroups = said.SecurityGroups
-		}
-		if said.BlockDeviceMappings != nil {
-			shown.BlockDeviceMappings = said.BlockDeviceMappings
-		}
-		if said.InstanceMonitoring != nil {
-			shown.InstanceMonitoring = said.InstanceMonitoring
-		}
-		if said.EbsOptimized != nil {
-			shown.EbsOptimized = said.EbsOptimized
-		}
-		out.LaunchConfigurations = append(out.LaunchConfigurations, shown)
+		out.LaunchConfigurations = append(out.LaunchConfigurations, toConfiguration(l, &stored))
 	}
 	return out, nil
+}
+
+// toConfiguration shows a launch configuration. As at AWS, some members that the request left out are shown as empty.
+func toConfiguration(l *model.LaunchConfiguration, in *autoscaling.CreateLaunchConfigurationType) *autoscaling.LaunchConfiguration {
+	return &autoscaling.LaunchConfiguration{
+		LaunchConfigurationName: &l.Name, LaunchConfigurationARN: new(configurationARN(l)), CreatedTime: &l.Created,
+		ImageId: in.ImageId, InstanceType: in.InstanceType, IamInstanceProfile: in.IamInstanceProfile, MetadataOptions: in.MetadataOptions,
+		AssociatePublicIpAddress: in.AssociatePublicIpAddress, PlacementTenancy: in.PlacementTenancy, EbsOptimized: new(ptr.Val(in.EbsOptimized)),
+		KeyName: new(ptr.Val(in.KeyName)), UserData: new(ptr.Val(in.UserData)),
+		KernelId: new(ptr.Val(in.KernelId)), RamdiskId: new(ptr.Val(in.RamdiskId)),
+		SecurityGroups: append([]string{}, in.SecurityGroups...), ClassicLinkVPCSecurityGroups: []string{},
+		BlockDeviceMappings: append([]*autoscaling.BlockDeviceMapping{}, in.BlockDeviceMappings...),
+		InstanceMonitoring:  cmp.Or(in.InstanceMonitoring, &autoscaling.InstanceMonitoring{Enabled: new(true)}),
+	}
 }
 
 func deleteConfiguration(c *action.Call, in *autoscaling.LaunchConfigurationNameType) (*autoscaling.DeleteLaunchConfigurationResult, error) {
@@ -98,7 +87,7 @@ func deleteConfiguration(c *action.Call, in *autoscaling.LaunchConfigurationName
 	if l == nil {
 		return nil, invalid("Launch configuration name not found - Launch configuration %s not found", apierr.Clip(*in.LaunchConfigurationName))
 	}
-	for g := range store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+	for g := range ownGroups(c) {
 		if g.Launch.Configuration == l.Name {
 			return nil, apierr.New("ResourceInUse", "Cannot delete launch configuration %s because it is attached to AutoScalingGroup %s", l.Name, g.Name)
 		}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -41,14 +42,13 @@ func allowTermination(instance string) *gen.ModifyInstanceAttributeRequest {
 	return &gen.ModifyInstanceAttributeRequest{InstanceId: &instance, DisableApiTermination: &gen.AttributeBooleanValue{Value: new(false)}}
 }
 
-func (m memberControl) modify(in *gen.ModifyInstanceAttributeRequest) error {
-	_, err := kit.Do[gen.ModifyInstanceAttributeResult](m.env, m.root, "ec2:ModifyInstanceAttribute", in)
+func (m memberControl) run(name string, in wire.Input) error {
+	_, err := m.env.Run(m.root, name, in)
 	return err
 }
 
 func (m memberControl) start(instance string) error {
-	_, err := kit.Do[gen.StartInstancesResult](m.env, m.root, "ec2:StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{instance}})
-	return err
+	return m.run("ec2:StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{instance}})
 }
 
 // stop stops a member in spite of its stop protection. A member that cannot hibernate is stopped without its memory.
@@ -57,16 +57,17 @@ func (m memberControl) stop(i *model.Instance, hibernate bool) error {
 		if !i.NoAPIStop {
 			return nil
 		}
-		return m.modify(&gen.ModifyInstanceAttributeRequest{InstanceId: &i.ID, DisableApiStop: &gen.AttributeBooleanValue{Value: &on}})
+		in := &gen.ModifyInstanceAttributeRequest{InstanceId: &i.ID, DisableApiStop: &gen.AttributeBooleanValue{Value: &on}}
+		return m.run("ec2:ModifyInstanceAttribute", in)
 	}
 	if err := protect(false); err != nil {
 		return err
 	}
 	in := &gen.StopInstancesRequest{InstanceIds: []string{i.ID}, Hibernate: &hibernate}
-	_, err := kit.Do[gen.StopInstancesResult](m.env, m.root, "ec2:StopInstances", in)
+	err := m.run("ec2:StopInstances", in)
 	if hibernate && isRefusal(err) {
 		in.Hibernate = nil
-		_, err = kit.Do[gen.StopInstancesResult](m.env, m.root, "ec2:StopInstances", in)
+		err = m.run("ec2:StopInstances", in)
 	}
 	return cmp.Or(protect(true), err)
 }
@@ -74,13 +75,12 @@ func (m memberControl) stop(i *model.Instance, hibernate bool) error {
 // terminate terminates a member. As at AWS, termination protection does not apply to a group.
 func (m memberControl) terminate(instance string) error {
 	if ptr.Val(store.Instances.Get(m.root, instance)).NoAPITerminate {
-		if err := m.modify(allowTermination(instance)); err != nil {
+		if err := m.run("ec2:ModifyInstanceAttribute", allowTermination(instance)); err != nil {
 			return err
 		}
 	}
 	in := &gen.TerminateInstancesRequest{InstanceIds: []string{instance}}
-	_, err := kit.Do[gen.TerminateInstancesResult](m.env, m.root, "ec2:TerminateInstances", in)
-	return err
+	return m.run("ec2:TerminateInstances", in)
 }
 
 // tag gives a new member its group's tags. As at AWS, the user needs only the permission to tag the group.
@@ -88,8 +88,7 @@ func (m memberControl) tag(instance string, tags []*gen.Tag) error {
 	if len(tags) == 0 {
 		return nil
 	}
-	_, err := kit.Do[gen.CreateTagsResult](m.env, m.root, "ec2:CreateTags", &gen.CreateTagsRequest{Resources: []string{instance}, Tags: tags})
-	return err
+	return m.run("ec2:CreateTags", &gen.CreateTagsRequest{Resources: []string{instance}, Tags: tags})
 }
 
 // register adds members to target groups. A refusal, such as for a deleted target group or a member that has just
@@ -98,7 +97,7 @@ func (m memberControl) register(targetGroups []string, instances ...string) erro
 	for _, group := range targetGroups {
 		for _, id := range instances {
 			in := &elb.RegisterTargetsInput{TargetGroupArn: &group, Targets: []*elb.TargetDescription{{Id: &id}}}
-			if _, err := kit.Do[elb.RegisterTargetsOutput](m.env, m.root, "elasticloadbalancing:RegisterTargets", in); isRefusal(err) {
+			if err := m.run("elasticloadbalancing:RegisterTargets", in); isRefusal(err) {
 				m.env.Log.Warn("a group could not register an instance", "target_group", group, "instance_id", id, "err", err)
 			} else if err != nil {
 				return err

@@ -3,6 +3,7 @@ package autoscaling
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"strconv"
@@ -59,7 +60,7 @@ func changing(c *action.Call, name string) (*model.ScalingGroup, error) {
 
 // userAsked is how a cause begins that a call of the API is.
 func userAsked(at time.Time, what string, from, to int64) string {
-	return fmt.Sprintf("At %s a user request %s changing the desired capacity from %d to %d.", at.UTC().Format(time.RFC3339), what, from, to)
+	return fmt.Sprintf("At %s a user request %s changing the desired capacity from %d to %d.", stamp(at), what, from, to)
 }
 
 // settings are what CreateAutoScalingGroup and UpdateAutoScalingGroup have in common.
@@ -84,9 +85,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 		ID: ids.UUID(), Owned: c.Owner(), Name: *in.AutoScalingGroupName, Created: c.Now(), HealthCheck: "EC2", Cooldown: 300, Warmup: -1, TerminationPolicy: []string{"Default"},
 	}
 	said := settingsOf(in)
-	if said.DesiredCapacity == nil {
-		said.DesiredCapacity = in.MinSize
-	}
+	said.DesiredCapacity = cmp.Or(in.DesiredCapacity, in.MinSize)
 	if !namesSource(said) {
 		return nil, invalid("Valid requests must contain either LaunchTemplate, LaunchConfigurationName, InstanceId or MixedInstancesPolicy parameter.")
 	}
@@ -118,9 +117,9 @@ func settingsOf(in *autoscaling.CreateAutoScalingGroupType) *settings {
 		MinSize: in.MinSize, MaxSize: in.MaxSize, DesiredCapacity: in.DesiredCapacity, DefaultCooldown: in.DefaultCooldown, AvailabilityZones: in.AvailabilityZones,
 		HealthCheckType: in.HealthCheckType, HealthCheckGracePeriod: in.HealthCheckGracePeriod, PlacementGroup: in.PlacementGroup, VPCZoneIdentifier: in.VPCZoneIdentifier,
 		TerminationPolicies: in.TerminationPolicies, NewInstancesProtectedFromScaleIn: in.NewInstancesProtectedFromScaleIn, ServiceLinkedRoleARN: in.ServiceLinkedRoleARN,
-		MaxInstanceLifetime: in.MaxInstanceLifetime, CapacityRebalance: in.CapacityRebalance, Context: in.Context, DesiredCapacityType: in.DesiredCapacityType,
-		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy, AvailabilityZoneIds: in.AvailabilityZoneIds,
-		AvailabilityZoneDistribution: in.AvailabilityZoneDistribution, CapacityReservationSpecification: in.CapacityReservationSpecification,
+		MaxInstanceLifetime: in.MaxInstanceLifetime, CapacityRebalance: in.CapacityRebalance, Context: in.Context,
+		DefaultInstanceWarmup: in.DefaultInstanceWarmup, InstanceMaintenancePolicy: in.InstanceMaintenancePolicy,
+		AvailabilityZoneIds: in.AvailabilityZoneIds,
 	}
 }
 
@@ -179,7 +178,7 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 			return err
 		}
 	}
-	sameSubnets := slices.Equal(slices.Sorted(slices.Values(g.Subnets)), slices.Sorted(slices.Values(before.Subnets)))
+	sameSubnets := slices.Equal(sortedSet(g.Subnets), sortedSet(before.Subnets))
 	if namesSource(in) || !sameSubnets || !slices.Equal(g.Zones, before.Zones) || g.PlacementGroup != before.PlacementGroup {
 		return a.delegate(c, g)
 	}
@@ -244,10 +243,6 @@ func checkSettings(g *model.ScalingGroup, in *settings) error {
 		return invalid("Maximum instance lifetime must be 0, for none, or between 86400 and 31536000 seconds.")
 	case g.Warmup < -1 || g.Grace < 0 || g.Cooldown < 0:
 		return invalid("Cooldown, grace period and warm-up must not be negative.")
-	case in.DesiredCapacityType != nil && *in.DesiredCapacityType != "units":
-		return invalid("The desired capacity type %s is not supported: it counts units.", apierr.Clip(*in.DesiredCapacityType))
-	case ptr.Or(ptr.Val(in.AvailabilityZoneDistribution).CapacityDistributionStrategy, bestEffort) != bestEffort, ptr.Or(ptr.Val(in.CapacityReservationSpecification).CapacityReservationPreference, "default") != "default":
-		return invalid("A group's distribution strategy is %s, and its capacity reservation preference is default.", bestEffort)
 	case in.InstanceMaintenancePolicy != nil:
 		g.Maintenance = model.HealthyRange{Min: ptr.Or(in.InstanceMaintenancePolicy.MinHealthyPercentage, -1), Max: ptr.Or(in.InstanceMaintenancePolicy.MaxHealthyPercentage, -1)}
 		if g.Maintenance != (model.HealthyRange{Min: -1, Max: -1}) {
@@ -310,10 +305,15 @@ func removeGroup(tx *store.Tx, g *model.ScalingGroup) error {
 	return store.ScalingGroups.Delete(tx, g.ID)
 }
 
+// ownGroups yields the caller's groups in the order of their names.
+func ownGroups(c *action.Call) iter.Seq[*model.ScalingGroup] {
+	return store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+}
+
 // groupsNamed returns the caller's group of a name, or without one all of them.
 func groupsNamed(c *action.Call, name *string) ([]*model.ScalingGroup, error) {
 	if name == nil {
-		return slices.Collect(store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))), nil
+		return slices.Collect(ownGroups(c)), nil
 	}
 	g, err := groupNamed(c, *name)
 	return []*model.ScalingGroup{g}, err
@@ -324,19 +324,14 @@ func describeGroups(c *action.Call, in *autoscaling.AutoScalingGroupNamesType) (
 	if err != nil {
 		return nil, err
 	}
-	all := store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
 	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.ScalingGroup]{
-		Name: "DescribeAutoScalingGroups", Rows: all, Key: func(g *model.ScalingGroup) string { return g.Name },
+		Name: "DescribeAutoScalingGroups", Rows: ownGroups(c), Key: func(g *model.ScalingGroup) string { return g.Name },
 		Match: func(g *model.ScalingGroup) bool { return wanted(in.AutoScalingGroupNames, g.Name) && match(g) },
 	})
-	if err != nil {
-		return nil, err
-	}
-	out := &autoscaling.AutoScalingGroupsType{AutoScalingGroups: []*autoscaling.AutoScalingGroup{}, NextToken: next}
-	for _, g := range rows {
-		out.AutoScalingGroups = append(out.AutoScalingGroups, toGroup(c, g, ptr.Or(in.IncludeInstances, true)))
-	}
-	return out, nil
+	groups := kit.Map(rows, func(g *model.ScalingGroup) *autoscaling.AutoScalingGroup {
+		return toGroup(c, g, ptr.Or(in.IncludeInstances, true))
+	})
+	return &autoscaling.AutoScalingGroupsType{AutoScalingGroups: groups, NextToken: next}, err
 }
 
 func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autoscaling.AutoScalingGroup {
@@ -346,25 +341,18 @@ func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autosca
 		AvailabilityZones: g.Zones, VPCZoneIdentifier: new(strings.Join(g.Subnets, ",")), LoadBalancerNames: []string{}, TargetGroupARNs: []string{},
 		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: ptr.NonZero(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
 		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: ptr.NonZero(g.Context),
-		Instances: []*autoscaling.Instance{}, SuspendedProcesses: []*autoscaling.SuspendedProcess{}, EnabledMetrics: []*autoscaling.EnabledMetric{}, Tags: []*autoscaling.TagDescription{},
+		Instances:                        []*autoscaling.Instance{},
 		AvailabilityZoneDistribution:     &autoscaling.AvailabilityZoneDistribution{CapacityDistributionStrategy: new(bestEffort)},
 		CapacityReservationSpecification: &autoscaling.CapacityReservationSpecification{CapacityReservationPreference: new("default")},
 		AvailabilityZoneIds:              kit.Map(g.Zones, model.ZoneID),
 		ServiceLinkedRoleARN:             new(cmp.Or(g.Role, defaultRole(g))),
 	}
 	out.LaunchTemplate, out.LaunchConfigurationName = toSource(g.Launch)
-	if g.Warmup >= 0 {
-		out.DefaultInstanceWarmup = &g.Warmup
-	}
-	if g.MaxLifetime > 0 {
-		out.MaxInstanceLifetime = &g.MaxLifetime
-	}
+	out.DefaultInstanceWarmup, out.MaxInstanceLifetime = ifSet(g.Warmup), ptr.NonZero(g.MaxLifetime)
 	if g.Deleting {
 		out.Status = new("Delete in progress")
 	}
-	for _, t := range g.Tags {
-		out.Tags = append(out.Tags, toTag(g, t))
-	}
+	out.Tags = kit.Map(g.Tags, func(t model.ScalingTag) *autoscaling.TagDescription { return toTag(g, t) })
 	for m := range store.ScalingInstances.By(r, "group", g.ID) {
 		if !m.State.Warmed() {
 			out.Instances = append(out.Instances, toInstance(m))
@@ -386,12 +374,12 @@ func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autosca
 		out.TargetGroupARNs = append(out.TargetGroupARNs, id)
 		out.TrafficSources = append(out.TrafficSources, &autoscaling.TrafficSourceIdentifier{Identifier: &id, Type: new(sourceType)})
 	}
-	for _, name := range slices.Sorted(maps.Keys(g.Suspended)) {
-		out.SuspendedProcesses = append(out.SuspendedProcesses, &autoscaling.SuspendedProcess{ProcessName: &name, SuspensionReason: new(g.Suspended[name])})
-	}
-	for _, name := range g.Metrics {
-		out.EnabledMetrics = append(out.EnabledMetrics, &autoscaling.EnabledMetric{Metric: &name, Granularity: new(granularity)})
-	}
+	out.SuspendedProcesses = kit.Map(slices.Sorted(maps.Keys(g.Suspended)), func(name string) *autoscaling.SuspendedProcess {
+		return &autoscaling.SuspendedProcess{ProcessName: &name, SuspensionReason: new(g.Suspended[name])}
+	})
+	out.EnabledMetrics = kit.Map(g.Metrics, func(name string) *autoscaling.EnabledMetric {
+		return &autoscaling.EnabledMetric{Metric: &name, Granularity: new(granularity)}
+	})
 	return out
 }
 

@@ -41,20 +41,16 @@ func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstance
 		Name: "DescribeAutoScalingInstances", Rows: all, Key: func(m *model.ScalingInstance) string { return m.ID },
 		Match: func(m *model.ScalingInstance) bool { return wanted(in.InstanceIds, m.ID) },
 	})
-	if err != nil {
-		return nil, err
-	}
-	out := &autoscaling.AutoScalingInstancesType{AutoScalingInstances: []*autoscaling.AutoScalingInstanceDetails{}, NextToken: next}
-	for _, m := range rows {
+	instances := kit.Map(rows, func(m *model.ScalingInstance) *autoscaling.AutoScalingInstanceDetails {
 		d := &autoscaling.AutoScalingInstanceDetails{
 			InstanceId: &m.ID, InstanceType: &m.Type, AutoScalingGroupName: &store.ScalingGroups.Get(c, m.Group).Name, AvailabilityZone: &m.Zone,
 			LifecycleState: new(string(m.State)), HealthStatus: new(strings.ToUpper(health(m))), ProtectedFromScaleIn: &m.Protected, WeightedCapacity: toInstance(m).WeightedCapacity,
 			AvailabilityZoneId: new(model.ZoneID(m.Zone)),
 		}
 		d.LaunchTemplate, d.LaunchConfigurationName = toSource(m.Launch)
-		out.AutoScalingInstances = append(out.AutoScalingInstances, d)
-	}
-	return out, nil
+		return d
+	})
+	return &autoscaling.AutoScalingInstancesType{AutoScalingInstances: instances, NextToken: next}, err
 }
 
 func terminateMember(c *action.Call, in *autoscaling.TerminateInstanceInAutoScalingGroupType) (*autoscaling.ActivityType, error) {
@@ -62,13 +58,14 @@ func terminateMember(c *action.Call, in *autoscaling.TerminateInstanceInAutoScal
 	if err != nil {
 		return nil, err
 	}
-	cause := fmt.Sprintf("At %s instance %s was taken out of service in response to a user request.", c.Now().UTC().Format(time.RFC3339), m.ID)
+	cause := fmt.Sprintf("At %s instance %s was taken out of service in response to a user request.", stamp(c.Now()), m.ID)
 	if *in.ShouldDecrementDesiredCapacity && m.State.Counts() {
 		next := *g
 		if next.Desired -= int64(m.Units()); next.Desired < next.Min {
 			return nil, invalid("Currently, desiredSize equals minSize (%d). Terminating instance without replacement will violate group's min size constraint. Either set shouldDecrementDesiredCapacity flag to false or lower group's min size.", g.Min)
 		}
-		cause = fmt.Sprintf("At %s instance %s was taken out of service in response to a user request, shrinking the capacity from %d to %d.", c.Now().UTC().Format(time.RFC3339), m.ID, g.Desired, next.Desired)
+		cause = fmt.Sprintf("At %s instance %s was taken out of service in response to a user request, shrinking the capacity from %d to %d.",
+			stamp(c.Now()), m.ID, g.Desired, next.Desired)
 		if err := store.ScalingGroups.Put(c.Tx, &next); err != nil {
 			return nil, err
 		}

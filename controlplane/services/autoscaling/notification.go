@@ -3,8 +3,6 @@ package autoscaling
 import (
 	"cmp"
 	"errors"
-	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -50,7 +48,7 @@ func putNotifications(c *action.Call, in *autoscaling.PutNotificationConfigurati
 		if len(topics) >= maxTopics {
 			return apierr.New("LimitExceeded", "A group may notify at most %d topics.", maxTopics)
 		}
-		for _, kind := range slices.Compact(slices.Sorted(slices.Values(in.NotificationTypes))) {
+		for _, kind := range sortedSet(in.NotificationTypes) {
 			g.Notifications = append(g.Notifications, model.Notification{Topic: *in.TopicARN, Type: kind})
 		}
 		return publish(c.Tx, g, *in.TopicARN, "test notification", map[string]string{"Event": testNotification})
@@ -65,12 +63,8 @@ func deleteNotifications(c *action.Call, in *autoscaling.DeleteNotificationConfi
 }
 
 func describeNotifications(c *action.Call, in *autoscaling.DescribeNotificationConfigurationsType) (*autoscaling.DescribeNotificationConfigurationsAnswer, error) {
-	groups, err := groupsNamed(c, nil)
-	if err != nil {
-		return nil, err
-	}
 	var all []*autoscaling.NotificationConfiguration
-	for _, g := range groups {
+	for g := range ownGroups(c) {
 		for _, n := range g.Notifications {
 			if wanted(in.AutoScalingGroupNames, g.Name) {
 				all = append(all, &autoscaling.NotificationConfiguration{AutoScalingGroupName: &g.Name, TopicARN: &n.Topic, NotificationType: &n.Type})
@@ -99,7 +93,7 @@ func notify(tx *store.Tx, g *model.ScalingGroup, kind string, a *model.ScalingAc
 
 // publish sends a topic a message about a group.
 func publish(tx *store.Tx, g *model.ScalingGroup, topic, what string, message map[string]string) error {
-	message["Service"], message["AccountId"], message["Time"] = "AWS Auto Scaling", g.Account, tx.Now().UTC().Format(time.RFC3339)
+	message["Service"], message["AccountId"], message["Time"] = "AWS Auto Scaling", g.Account, stamp(tx.Now())
 	message["AutoScalingGroupName"], message["AutoScalingGroupARN"] = g.Name, groupARN(g)
 	return eventbus.Notify(tx, g.Owned, topic, "Auto Scaling: "+what+" for group \""+apierr.Clip(g.Name)+"\"", message)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -33,11 +34,10 @@ func (a *API) registerPolicies(r *registry) {
 	wire.Handle(r, reads("DescribePolicies", groupResource), describePolicies)
 	wire.Handle(r, writes("ExecutePolicy", groupResource), executePolicy)
 	wire.Handle(r, reads("DescribeAdjustmentTypes", "*"), func(*action.Call, *autoscaling.DescribeAdjustmentTypesRequest) (*autoscaling.DescribeAdjustmentTypesAnswer, error) {
-		out := new(autoscaling.DescribeAdjustmentTypesAnswer)
-		for _, name := range adjustments {
-			out.AdjustmentTypes = append(out.AdjustmentTypes, &autoscaling.AdjustmentType{AdjustmentType: &name})
-		}
-		return out, nil
+		types := kit.Map(adjustments, func(name string) *autoscaling.AdjustmentType {
+			return &autoscaling.AdjustmentType{AdjustmentType: &name}
+		})
+		return &autoscaling.DescribeAdjustmentTypesAnswer{AdjustmentTypes: types}, nil
 	})
 	a.Alarms.Add("autoscaling", alarm.Action{Allowed: a.alarmAllowed, Do: onAlarm, Repeats: true})
 }

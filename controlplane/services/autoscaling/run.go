@@ -270,9 +270,11 @@ func setBack(tx *store.Tx, id string, f *failed, now time.Time) error {
 	next := *g
 	next.Setbacks = rules.Failed(g, f.zone, false, now)
 	why := explainFailure(f.err)
-	a := begin(tx, g, &model.ScalingInstance{Zone: f.zone}, "Launching a new EC2 instance.  Status Reason: "+why, fmt.Sprintf("%s At %s an instance was started in response to a difference between desired and actual capacity.", g.Cause, tx.Now().UTC().Format(time.RFC3339)))
+	cause := fmt.Sprintf("%s At %s an instance was started in response to %s.", g.Cause, stamp(tx.Now()), rules.Difference)
+	a := begin(tx, g, &model.ScalingInstance{Zone: f.zone}, "Launching a new EC2 instance.  Status Reason: "+why, cause)
 	a.Ended = a.Began
-	a.Failure = fmt.Sprintf("%s Launching EC2 instance failed. The zone %s is tried again at %s.", why, f.zone, rules.Failing(&next, f.zone).Until.UTC().Format(time.RFC3339))
+	a.Failure = fmt.Sprintf("%s Launching EC2 instance failed. The zone %s is tried again at %s.",
+		why, f.zone, stamp(rules.Failing(&next, f.zone).Until))
 	return errors.Join(store.ScalingGroups.Put(tx, &next), store.ScalingActivities.Put(tx, a), notify(tx, g, launchFailed, a))
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,17 +39,14 @@ func registerSettings(r *registry) {
 	wire.Handle(r, writes("EnableMetricsCollection", groupResource), enableMetrics)
 	wire.Handle(r, writes("DisableMetricsCollection", groupResource), disableMetrics)
 	wire.Handle(r, reads("DescribeScalingProcessTypes", "*"), func(*action.Call, *autoscaling.DescribeScalingProcessTypesRequest) (*autoscaling.ProcessesType, error) {
-		out := new(autoscaling.ProcessesType)
-		for _, name := range processes {
-			out.Processes = append(out.Processes, &autoscaling.ProcessType{ProcessName: &name})
-		}
-		return out, nil
+		types := kit.Map(processes, func(name string) *autoscaling.ProcessType { return &autoscaling.ProcessType{ProcessName: &name} })
+		return &autoscaling.ProcessesType{Processes: types}, nil
 	})
 	wire.Handle(r, reads("DescribeMetricCollectionTypes", "*"), func(*action.Call, *autoscaling.DescribeMetricCollectionTypesRequest) (*autoscaling.DescribeMetricCollectionTypesAnswer, error) {
 		out := &autoscaling.DescribeMetricCollectionTypesAnswer{Granularities: []*autoscaling.MetricGranularityType{{Granularity: new(granularity)}}}
-		for _, name := range metricNames {
-			out.Metrics = append(out.Metrics, &autoscaling.MetricCollectionType{Metric: &name})
-		}
+		out.Metrics = kit.Map(metricNames, func(name string) *autoscaling.MetricCollectionType {
+			return &autoscaling.MetricCollectionType{Metric: &name}
+		})
 		return out, nil
 	})
 	wire.Handle(r, reads("DescribeTerminationPolicyTypes", "*"), func(*action.Call, *autoscaling.DescribeTerminationPolicyTypesRequest) (*autoscaling.DescribeTerminationPolicyTypesAnswer, error) {

@@ -38,10 +38,8 @@ func sourceOf(r store.Reader, of model.Owned, template *autoscaling.LaunchTempla
 		return model.LaunchSource{}, invalid("You must use a valid fully-formed launch template. The specified launch template, with template %s, does not exist.", apierr.Clip(ptr.Val(template.LaunchTemplateId)+ptr.Val(template.LaunchTemplateName)))
 	}
 	out := model.LaunchSource{Template: t.ID, TemplateName: t.Name, Version: ptr.Val(template.Version)}
-	if _, err := versionOf(r, out); err != nil {
-		return out, err
-	}
-	return out, nil
+	_, err := versionOf(r, out)
+	return out, err
 }
 
 // versionOf returns the version of a template that a group means at the moment.
@@ -137,9 +135,7 @@ func emptiestSubnet(r store.Reader, g *model.ScalingGroup, zone string) string {
 
 // place sets a request's placement group, and its subnet or zone.
 func place(g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet string) {
-	if in.Placement == nil {
-		in.Placement = new(gen.Placement)
-	}
+	in.Placement = cmp.Or(in.Placement, new(gen.Placement))
 	in.Placement.AvailabilityZone = nil
 	if g.PlacementGroup != "" {
 		in.Placement.GroupName = &g.PlacementGroup
@@ -184,14 +180,13 @@ func ofConfiguration(l *autoscaling.CreateLaunchConfigurationType) *gen.RunInsta
 	if ptr.Val(l.SpotPrice) != "" {
 		in.InstanceMarketOptions = spotAt(*l.SpotPrice)
 	}
-	groups := func(in *gen.RunInstancesRequest) { in.SecurityGroupIds = l.SecurityGroups }
-	if !slices.ContainsFunc(l.SecurityGroups, func(s string) bool { return strings.HasPrefix(s, "sg-") }) {
-		groups = func(in *gen.RunInstancesRequest) { in.SecurityGroups = l.SecurityGroups }
-	}
-	if l.AssociatePublicIpAddress != nil {
+	switch {
+	case l.AssociatePublicIpAddress != nil:
 		in.NetworkInterfaces = []*gen.InstanceNetworkInterfaceSpecification{{DeviceIndex: new(int64(0)), AssociatePublicIpAddress: l.AssociatePublicIpAddress, DeleteOnTermination: new(true), Groups: l.SecurityGroups}}
-	} else {
-		groups(in)
+	case slices.ContainsFunc(l.SecurityGroups, func(s string) bool { return strings.HasPrefix(s, "sg-") }):
+		in.SecurityGroupIds = l.SecurityGroups
+	default:
+		in.SecurityGroups = l.SecurityGroups
 	}
 	if p := ptr.Val(l.IamInstanceProfile); arn.Is(p) {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &p}

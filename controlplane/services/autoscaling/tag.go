@@ -76,8 +76,7 @@ func describeTags(c *action.Call, in *autoscaling.DescribeTagsType) (*autoscalin
 		return nil, invalid("There may be %d filters, of these types: %s.", kit.MaxTags, strings.Join(names, ", "))
 	}
 	var all []*autoscaling.TagDescription
-	groups, _ := groupsNamed(c, nil)
-	for _, g := range groups {
+	for g := range ownGroups(c) {
 		for _, t := range g.Tags {
 			all = append(all, toTag(g, t))
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -38,11 +39,8 @@ func (a *API) registerTargets(r *registry) {
 	})
 }
 
-func identifiers(sources []*autoscaling.TrafficSourceIdentifier) (out []string) {
-	for _, s := range sources {
-		out = append(out, ptr.Val(s.Identifier))
-	}
-	return out
+func identifiers(sources []*autoscaling.TrafficSourceIdentifier) []string {
+	return kit.Map(sources, func(s *autoscaling.TrafficSourceIdentifier) string { return ptr.Val(s.Identifier) })
 }
 
 func deregister(tx *store.Tx, groups []string, instances ...string) error {
@@ -65,7 +63,7 @@ func inService(r store.Reader, g *model.ScalingGroup) (out []string) {
 
 // attachTargets needs no permission on the target groups, as at AWS. Policies limit them with autoscaling:TargetGroupARNs.
 func (a *API) attachTargets(c *action.Call, g *model.ScalingGroup, groups []string) error {
-	if g.TargetGroups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(g.TargetGroups, groups)))); max(len(groups), len(g.TargetGroups)) > maxTargetGroups {
+	if g.TargetGroups = sortedSet(slices.Concat(g.TargetGroups, groups)); max(len(groups), len(g.TargetGroups)) > maxTargetGroups {
 		return invalid("A group may have at most %d target groups.", maxTargetGroups)
 	}
 	for _, id := range groups {

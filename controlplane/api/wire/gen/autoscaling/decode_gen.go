@@ -158,19 +158,6 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *AvailabilityZoneDistribution) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "CapacityDistributionStrategy":
-			v.CapacityDistributionStrategy = d.Enum(k, valuesCapacityDistributionStrategy)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -287,21 +274,6 @@ func (v *CancelInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node)
 		}
 	}
 	d.Require(v.AutoScalingGroupName != nil, n, "AutoScalingGroupName")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "CapacityReservationPreference":
-			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference)
-		case "CapacityReservationTarget":
-			d.Refuse(k, "false", "0")
-		default:
-			d.Unknown(k)
-		}
-	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -454,8 +426,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 		case "Context":
 			v.Context = d.Text(k)
 		case "DesiredCapacityType":
-			v.DesiredCapacityType = d.Text(k)
-			d.Length(k, v.DesiredCapacityType, 1, 255)
+			d.Default(k, "units")
 		case "DefaultInstanceWarmup":
 			v.DefaultInstanceWarmup = d.Int(k, 32)
 		case "TrafficSources":
@@ -470,17 +441,13 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				v.InstanceMaintenancePolicy = e
 			}
 		case "AvailabilityZoneDistribution":
-			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
-				v.AvailabilityZoneDistribution = e
-			}
+			d.Default(k, "balanced-best-effort")
 		case "AvailabilityZoneImpairmentPolicy":
 			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
 		case "SkipZonalShiftValidation":
 			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
-			if e := new(CapacityReservationSpecification); d.Given(e, k) {
-				v.CapacityReservationSpecification = e
-			}
+			d.Default(k, "default")
 		case "InstanceLifecyclePolicy":
 			d.Default(k, "terminate")
 		case "Operator":
@@ -516,15 +483,9 @@ func (v *CreateLaunchConfigurationType) DecodeQuery(d *query.Decoder, n *query.N
 				}
 			}
 		case "ClassicLinkVPCId":
-			v.ClassicLinkVPCId = d.Text(k)
-			d.Length(k, v.ClassicLinkVPCId, 1, 255)
+			d.Refuse(k)
 		case "ClassicLinkVPCSecurityGroups":
-			v.ClassicLinkVPCSecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.ClassicLinkVPCSecurityGroups = append(v.ClassicLinkVPCSecurityGroups, *e)
-				}
-			}
+			d.Refuse(k)
 		case "UserData":
 			v.UserData = d.Text(k)
 			d.Length(k, v.UserData, 0, 21847)
@@ -2794,8 +2755,7 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 		case "Context":
 			v.Context = d.Text(k)
 		case "DesiredCapacityType":
-			v.DesiredCapacityType = d.Text(k)
-			d.Length(k, v.DesiredCapacityType, 1, 255)
+			d.Default(k, "units")
 		case "DefaultInstanceWarmup":
 			v.DefaultInstanceWarmup = d.Int(k, 32)
 		case "InstanceMaintenancePolicy":
@@ -2803,17 +2763,13 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				v.InstanceMaintenancePolicy = e
 			}
 		case "AvailabilityZoneDistribution":
-			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
-				v.AvailabilityZoneDistribution = e
-			}
+			d.Default(k, "balanced-best-effort")
 		case "AvailabilityZoneImpairmentPolicy":
 			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
 		case "SkipZonalShiftValidation":
 			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
-			if e := new(CapacityReservationSpecification); d.Given(e, k) {
-				v.CapacityReservationSpecification = e
-			}
+			d.Default(k, "default")
 		case "InstanceLifecyclePolicy":
 			d.Default(k, "terminate")
 		case "DeletionProtection":
@@ -2852,10 +2808,6 @@ var valuesAcceleratorType = []string{"gpu", "fpga", "inference"}
 var valuesBareMetal = []string{"included", "excluded", "required"}
 
 var valuesBurstablePerformance = []string{"included", "excluded", "required"}
-
-var valuesCapacityDistributionStrategy = []string{"balanced-only", "balanced-best-effort", "reservations-then-balanced"}
-
-var valuesCapacityReservationPreference = []string{"capacity-reservations-only", "capacity-reservations-first", "none", "default"}
 
 var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services", "apple"}
 

@@ -296,36 +296,31 @@ type CreateAutoScalingGroupType struct {
 	ServiceLinkedRoleARN             *string
 	MaxInstanceLifetime              *int64
 	Context                          *string
-	DesiredCapacityType              *string
 	DefaultInstanceWarmup            *int64
 	TrafficSources                   []*TrafficSourceIdentifier
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
-	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
 	SkipZonalShiftValidation         *bool
-	CapacityReservationSpecification *CapacityReservationSpecification
 }
 
 // CreateLaunchConfigurationType is the structure of that name in the model.
 type CreateLaunchConfigurationType struct {
-	LaunchConfigurationName      *string
-	ImageId                      *string
-	KeyName                      *string
-	SecurityGroups               []string
-	ClassicLinkVPCId             *string
-	ClassicLinkVPCSecurityGroups []string
-	UserData                     *string
-	InstanceId                   *string
-	InstanceType                 *string
-	KernelId                     *string
-	RamdiskId                    *string
-	BlockDeviceMappings          []*BlockDeviceMapping
-	InstanceMonitoring           *InstanceMonitoring
-	SpotPrice                    *string
-	IamInstanceProfile           *string
-	EbsOptimized                 *bool
-	AssociatePublicIpAddress     *bool
-	PlacementTenancy             *string
-	MetadataOptions              *InstanceMetadataOptions
+	LaunchConfigurationName  *string
+	ImageId                  *string
+	KeyName                  *string
+	SecurityGroups           []string
+	UserData                 *string
+	InstanceId               *string
+	InstanceType             *string
+	KernelId                 *string
+	RamdiskId                *string
+	BlockDeviceMappings      []*BlockDeviceMapping
+	InstanceMonitoring       *InstanceMonitoring
+	SpotPrice                *string
+	IamInstanceProfile       *string
+	EbsOptimized             *bool
+	AssociatePublicIpAddress *bool
+	PlacementTenancy         *string
+	MetadataOptions          *InstanceMetadataOptions
 }
 
 // CreateOrUpdateTagsType is the structure of that name in the model.
@@ -1442,12 +1437,9 @@ type UpdateAutoScalingGroupType struct {
 	MaxInstanceLifetime              *int64
 	CapacityRebalance                *bool
 	Context                          *string
-	DesiredCapacityType              *string
 	DefaultInstanceWarmup            *int64
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
-	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
 	SkipZonalShiftValidation         *bool
-	CapacityReservationSpecification *CapacityReservationSpecification
 }
 
 // VCpuCountRequest is the structure of that name in the model.
