@@ -158,19 +158,6 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *AvailabilityZoneDistribution) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "CapacityDistributionStrategy":
-			v.CapacityDistributionStrategy = d.Enum(k, valuesCapacityDistributionStrategy)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *BaselineEbsBandwidthMbpsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -290,21 +277,6 @@ func (v *CancelInstanceRefreshType) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *CapacityReservationSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "CapacityReservationPreference":
-			v.CapacityReservationPreference = d.Enum(k, valuesCapacityReservationPreference)
-		case "CapacityReservationTarget":
-			d.Refuse(k, "false", "0")
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *CompleteLifecycleActionType) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -388,7 +360,12 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				}
 			}
 		case "AvailabilityZoneIds":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "LoadBalancerNames":
 			v.LoadBalancerNames = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -449,8 +426,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 		case "Context":
 			v.Context = d.Text(k)
 		case "DesiredCapacityType":
-			v.DesiredCapacityType = d.Text(k)
-			d.Length(k, v.DesiredCapacityType, 1, 255)
+			d.Default(k, "units")
 		case "DefaultInstanceWarmup":
 			v.DefaultInstanceWarmup = d.Int(k, 32)
 		case "TrafficSources":
@@ -465,17 +441,13 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				v.InstanceMaintenancePolicy = e
 			}
 		case "AvailabilityZoneDistribution":
-			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
-				v.AvailabilityZoneDistribution = e
-			}
+			d.Default(k, "balanced-best-effort")
 		case "AvailabilityZoneImpairmentPolicy":
 			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
 		case "SkipZonalShiftValidation":
 			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
-			if e := new(CapacityReservationSpecification); d.Given(e, k) {
-				v.CapacityReservationSpecification = e
-			}
+			d.Default(k, "default")
 		case "InstanceLifecyclePolicy":
 			d.Default(k, "terminate")
 		case "Operator":
@@ -511,15 +483,9 @@ func (v *CreateLaunchConfigurationType) DecodeQuery(d *query.Decoder, n *query.N
 				}
 			}
 		case "ClassicLinkVPCId":
-			v.ClassicLinkVPCId = d.Text(k)
-			d.Length(k, v.ClassicLinkVPCId, 1, 255)
+			d.Refuse(k)
 		case "ClassicLinkVPCSecurityGroups":
-			v.ClassicLinkVPCSecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.ClassicLinkVPCSecurityGroups = append(v.ClassicLinkVPCSecurityGroups, *e)
-				}
-			}
+			d.Refuse(k)
 		case "UserData":
 			v.UserData = d.Text(k)
 			d.Length(k, v.UserData, 0, 21847)
@@ -993,7 +959,12 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 		case "NextToken":
 			v.NextToken = d.Text(k)
 		case "Filters":
-			d.Refuse(k, "false", "0")
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -2748,7 +2719,12 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				}
 			}
 		case "AvailabilityZoneIds":
-			d.Refuse(k)
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		case "HealthCheckType":
 			v.HealthCheckType = d.Text(k)
 			d.Length(k, v.HealthCheckType, 1, 32)
@@ -2779,8 +2755,7 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 		case "Context":
 			v.Context = d.Text(k)
 		case "DesiredCapacityType":
-			v.DesiredCapacityType = d.Text(k)
-			d.Length(k, v.DesiredCapacityType, 1, 255)
+			d.Default(k, "units")
 		case "DefaultInstanceWarmup":
 			v.DefaultInstanceWarmup = d.Int(k, 32)
 		case "InstanceMaintenancePolicy":
@@ -2788,17 +2763,13 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 				v.InstanceMaintenancePolicy = e
 			}
 		case "AvailabilityZoneDistribution":
-			if e := new(AvailabilityZoneDistribution); d.Given(e, k) {
-				v.AvailabilityZoneDistribution = e
-			}
+			d.Default(k, "balanced-best-effort")
 		case "AvailabilityZoneImpairmentPolicy":
 			d.Default(k, "false", "IgnoreUnhealthy", "ReplaceUnhealthy")
 		case "SkipZonalShiftValidation":
 			v.SkipZonalShiftValidation = d.Bool(k)
 		case "CapacityReservationSpecification":
-			if e := new(CapacityReservationSpecification); d.Given(e, k) {
-				v.CapacityReservationSpecification = e
-			}
+			d.Default(k, "default")
 		case "InstanceLifecyclePolicy":
 			d.Default(k, "terminate")
 		case "DeletionProtection":
@@ -2837,10 +2808,6 @@ var valuesAcceleratorType = []string{"gpu", "fpga", "inference"}
 var valuesBareMetal = []string{"included", "excluded", "required"}
 
 var valuesBurstablePerformance = []string{"included", "excluded", "required"}
-
-var valuesCapacityDistributionStrategy = []string{"balanced-only", "balanced-best-effort", "reservations-then-balanced"}
-
-var valuesCapacityReservationPreference = []string{"capacity-reservations-only", "capacity-reservations-first", "none", "default"}
 
 var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services", "apple"}
 
