@@ -19,6 +19,9 @@ import (
 
 const maxCertificates = 2500 // of an account in a region
 
+// keyPairOrigin is the same for all certificates, because all are imported.
+const keyPairOrigin = "CUSTOMER_PROVIDED"
+
 var (
 	tagRule = kit.TagRule{Invalid: "InvalidTagException", TooMany: "TooManyTagsException"}
 	pager   = kit.Pager{Max: 1000, Invalid: "ValidationException", BadToken: "InvalidArgsException"}
@@ -55,7 +58,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	}
 	named := reflect.ValueOf(in).Elem().FieldByName("CertificateArn").Interface().(*string)
 	out := wire.Resource{ARN: ptr.Or(named, c.ARN("acm", "certificate/*"))}
-	out = out.With("acm:CertificateKeyPairOrigin", "CUSTOMER_PROVIDED") // all certificates are imported
+	out = out.With("acm:CertificateKeyPairOrigin", keyPairOrigin)
 	if in, ok := in.(*acm.ImportCertificateRequest); ok && len(in.Tags) > 0 {
 		return []wire.Resource{out, {ARN: out.ARN, Action: "acm:AddTagsToCertificate", Keys: out.Keys}}
 	}
@@ -137,7 +140,8 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 		Name: "ListCertificates", Rows: store.Certificates.By(c, "owner", owner), Key: func(x *model.Certificate) string { return x.ID },
 		Match: func(x *model.Certificate) bool {
 			d := toDetail(c, x)
-			return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm)
+			return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm) &&
+				among(in.CertificateKeyPairOrigins, keyPairOrigin)
 		},
 	})
 	if err != nil {
@@ -149,6 +153,7 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 		out.CertificateSummaryList = append(out.CertificateSummaryList, &acm.CertificateSummary{
 			CertificateArn: d.CertificateArn, DomainName: d.DomainName, SubjectAlternativeNameSummaries: d.SubjectAlternativeNames, Status: d.Status, Type: d.Type, KeyAlgorithm: d.KeyAlgorithm,
 			InUse: new(len(d.InUseBy) > 0), RenewalEligibility: d.RenewalEligibility, NotBefore: d.NotBefore, NotAfter: d.NotAfter, CreatedAt: d.CreatedAt, ImportedAt: d.ImportedAt,
+			CertificateKeyPairOrigin: d.CertificateKeyPairOrigin,
 		})
 	}
 	return out, nil

@@ -135,3 +135,10 @@ func TestPolicies(t *testing.T) {
 	importer.Denied(importWith, `"Tags":[{"Key":"a"}]`)
 	importer.Do(`ImportCertificate {"Certificate":"$cert","PrivateKey":"$key"}`)
 }
+
+func TestListByKeyPairOrigin(t *testing.T) {
+	c := setup(t)
+	const list = `ListCertificates {"CertificateKeyPairOrigins":[%s]}`
+	c.Do(list, `"ACME","CUSTOMER_PROVIDED"`).Want("CertificateSummaryList.0.CertificateKeyPairOrigin", "CUSTOMER_PROVIDED")
+	c.Do(list, `"ACME","AWS_MANAGED"`).Want("CertificateSummaryList.#", "0")
+}

@@ -73,6 +73,7 @@ func toDetail(c *action.Call, x *model.Certificate) *acm.CertificateDetail {
 	out := &acm.CertificateDetail{
 		CertificateArn: &x.ID, CreatedAt: &x.Created, ImportedAt: &x.Imported, Type: new("IMPORTED"), Status: new("FAILED"), KeyAlgorithm: new(""), InUseBy: users(c, x.ID),
 		RenewalEligibility: new("INELIGIBLE"), Options: &acm.CertificateOptions{CertificateTransparencyLoggingPreference: new("DISABLED")},
+		CertificateKeyPairOrigin: new(keyPairOrigin),
 	}
 	block, _ := pem.Decode([]byte(x.Leaf))
 	leaf, err := x509.ParseCertificate(block.Bytes)

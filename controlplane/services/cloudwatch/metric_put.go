@@ -35,20 +35,23 @@ func badCombination(format string, args ...any) error {
 var errNoMetrics = apierr.New("UnsupportedOperation", "This server keeps no metrics.")
 
 func (a *api) putMetricData(c *action.Call, in *cloudwatch.PutMetricDataInput) (*cloudwatch.PutMetricDataResult, error) {
+	data := dataOf(in)
 	switch {
+	case in.MetricData == nil && in.EntityMetricData == nil:
+		return nil, apierr.New("MissingParameter", "The request must contain the parameter MetricData or EntityMetricData.")
 	case strings.HasPrefix(*in.Namespace, "AWS/"):
 		return nil, badValue("The value AWS/ for parameter Namespace is invalid: namespaces that begin so are the cloud's own.")
-	case len(in.MetricData) > maxData:
-		return nil, badValue("The collection MetricData must not have a size greater than %d.", maxData)
+	case len(data) > maxData:
+		return nil, badValue("MetricData and EntityMetricData together must not have a size greater than %d.", maxData)
 	case a.Metrics == nil:
 		return nil, errNoMetrics
 	}
 	var series []metric.Series
-	for i, d := range in.MetricData {
+	for _, d := range data {
 		s := metric.Series{Owner: c.Owner(), Metric: metricOf(*in.Namespace, *d.MetricName, d.Dimensions), Unit: cmp.Or(ptr.Val(d.Unit), "None")}
 		err := checkMetric(s.Metric)
 		if err == nil {
-			s.Samples, err = samplesOf(d, fmt.Sprint("MetricData.member.", i+1), time.Now())
+			s.Samples, err = samplesOf(d.MetricDatum, d.place, time.Now())
 		}
 		if err != nil {
 			return nil, err
@@ -59,6 +62,26 @@ func (a *api) putMetricData(c *action.Call, in *cloudwatch.PutMetricDataInput) (
 		return nil, apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable", "The data cannot be kept: %s.", err)
 	}
 	return nil, nil
+}
+
+// placedDatum is a datum with its place in the request, for error messages.
+type placedDatum struct {
+	*cloudwatch.MetricDatum
+	place string
+}
+
+// dataOf returns all data of a request. The data of an entity are stored like any others, without the entity.
+func dataOf(in *cloudwatch.PutMetricDataInput) (out []placedDatum) {
+	add := func(parent string, data []*cloudwatch.MetricDatum) {
+		for i, d := range data {
+			out = append(out, placedDatum{d, fmt.Sprintf("%sMetricData.member.%d", parent, i+1)})
+		}
+	}
+	add("", in.MetricData)
+	for i, entity := range in.EntityMetricData {
+		add(fmt.Sprintf("EntityMetricData.member.%d.", i+1), entity.MetricData)
+	}
+	return out
 }
 
 func checkMetric(m model.Metric) error {

@@ -266,3 +266,10 @@ func TestOtherAccountsAndRegionsFindNothing(t *testing.T) {
 	}
 	c.Do(`DescribeLoadBalancers {}`).Want("LoadBalancers.#", "2")
 }
+
+// Terraform sends ResetTransforms with each change of a rule that has no transforms.
+func TestModifyRuleAcceptsResetTransforms(t *testing.T) {
+	c := setup(t)
+	c.Do(`ModifyRule {"RuleArn":"$rule","ResetTransforms":true,"Conditions":[{"Field":"path-pattern","Values":["/new"]}]}`).
+		Want("Rules.0.Conditions.0.Values.0", "/new").Want("Rules.0.Actions.0.TargetGroupArn", c.Vars["web"])
+}

@@ -49,3 +49,14 @@ func TestPolicies(t *testing.T) {
 	user.Denied(subscribe, `,"roleArn":"arn:aws:iam::111111111111:role/r"`)
 	user.Do(subscribe, "")
 }
+
+func TestDescribeGroupsByIdentifier(t *testing.T) {
+	c := newCaller(t)
+	const describe = `DescribeLogGroups {"logGroupIdentifiers":[%s]}`
+	for _, identifiers := range []string{`"app"`, `"$arn"`, `"$arn:*"`, `"app","$arn","missing"`} {
+		c.Do(describe, identifiers).Want("LogGroups.#", "1").Want("LogGroups.0.LogGroupName", "app")
+	}
+	c.Do(describe, `"web","app"`).Want("LogGroups.#", "2")
+	c.Do(describe, `"ap","arn:aws:logs:eu-central-1:222222222222:log-group:app"`).Want("LogGroups.#", "0")
+	c.Refused("InvalidParameterException: combined", `DescribeLogGroups {"logGroupIdentifiers":["app"],"logGroupNamePrefix":"a"}`)
+}

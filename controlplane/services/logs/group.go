@@ -130,10 +130,16 @@ func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLo
 }
 
 func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) (*logs.DescribeLogGroupsResponse, error) {
+	names := kit.Map(in.LogGroupIdentifiers, func(identifier string) string { return nameIn(c, identifier) })
+	if len(names) > 0 && cmp.Or(in.LogGroupNamePrefix, in.LogGroupNamePattern) != nil {
+		return nil, invalid("logGroupIdentifiers cannot be combined with logGroupNamePrefix or logGroupNamePattern.")
+	}
 	prefix := store.Key(c.Account, c.Region, ptr.Val(in.LogGroupNamePrefix))
 	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[*model.LogGroup]{
 		Name: prefix, Rows: store.LogGroups.Prefix(c, "name", prefix), Key: func(g *model.LogGroup) string { return g.Name },
-		Match: func(g *model.LogGroup) bool { return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) },
+		Match: func(g *model.LogGroup) bool {
+			return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) && (len(names) == 0 || slices.Contains(names, g.Name))
+		},
 	})
 	out := &logs.DescribeLogGroupsResponse{LogGroups: []*logs.LogGroup{}, NextToken: next}
 	for _, g := range rows {

@@ -152,7 +152,13 @@ func (v *ListCertificatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				}
 			}
 		case "CertificateKeyPairOrigins":
-			d.Refuse(k)
+			v.CertificateKeyPairOrigins = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesCertificateKeyPairOrigin); e != nil {
+					v.CertificateKeyPairOrigins = append(v.CertificateKeyPairOrigins, *e)
+				}
+			}
+			d.Count(k, len(v.CertificateKeyPairOrigins), 1, 3)
 		case "Includes":
 			if e := new(Filters); d.Given(e, k) {
 				v.Includes = e
@@ -229,6 +235,8 @@ func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.Key != nil, n, "Key")
 }
+
+var valuesCertificateKeyPairOrigin = []string{"AWS_MANAGED", "ACME", "CUSTOMER_PROVIDED"}
 
 var valuesCertificateStatus = []string{"PENDING_VALIDATION", "ISSUED", "INACTIVE", "EXPIRED", "VALIDATION_TIMED_OUT", "REVOKED", "FAILED"}
 

@@ -161,12 +161,13 @@ type KeyUsage struct {
 
 // ListCertificatesRequest is the structure of that name in the model.
 type ListCertificatesRequest struct {
-	CertificateStatuses []string
-	Includes            *Filters
-	NextToken           *string
-	MaxItems            *int64
-	SortBy              *string
-	SortOrder           *string
+	CertificateStatuses       []string
+	CertificateKeyPairOrigins []string
+	Includes                  *Filters
+	NextToken                 *string
+	MaxItems                  *int64
+	SortBy                    *string
+	SortOrder                 *string
 }
 
 // ListCertificatesResponse is the structure of that name in the model.

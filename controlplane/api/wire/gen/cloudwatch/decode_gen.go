@@ -238,6 +238,55 @@ func (v *EnableAlarmActionsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Entity) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "KeyAttributes":
+			v.KeyAttributes = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.KeyAttributes[name] = *e
+				}
+			}
+			d.Count(k, len(v.KeyAttributes), 2, 4)
+		case "Attributes":
+			v.Attributes = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.Attributes[name] = *e
+				}
+			}
+			d.Count(k, len(v.Attributes), 0, 10)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EntityMetricData) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Entity":
+			if e := new(Entity); d.Given(e, k) {
+				v.Entity = e
+			}
+		case "MetricData":
+			v.MetricData = []*MetricDatum{}
+			for _, k := range d.Items(k, "member") {
+				e := new(MetricDatum)
+				e.DecodeQuery(d, k)
+				v.MetricData = append(v.MetricData, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GetDashboardInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -755,7 +804,12 @@ func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.MetricData = append(v.MetricData, e)
 			}
 		case "EntityMetricData":
-			d.Refuse(k, "false", "0")
+			v.EntityMetricData = []*EntityMetricData{}
+			for _, k := range d.Items(k, "member") {
+				e := new(EntityMetricData)
+				e.DecodeQuery(d, k)
+				v.EntityMetricData = append(v.EntityMetricData, e)
+			}
 		case "StrictEntityValidation":
 			v.StrictEntityValidation = d.Bool(k)
 		default:
@@ -763,7 +817,6 @@ func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Namespace != nil, n, "Namespace")
-	d.Require(len(v.MetricData) > 0, n, "MetricData")
 }
 
 // DecodeQuery implements query.Decodable.

@@ -112,7 +112,7 @@ var Minimal = map[string]string{
 	"GetDashboard":            "DashboardName=x",
 	"ListDashboards":          "",
 	"DeleteDashboards":        "DashboardNames.member.1=x",
-	"PutMetricData":           "MetricData.member.1.MetricName=x&Namespace=x",
+	"PutMetricData":           "Namespace=x",
 	"GetMetricData":           "EndTime=2026-01-01T00%3A00%3A00Z&MetricDataQueries.member.1.Id=x&StartTime=2026-01-01T00%3A00%3A00Z",
 	"GetMetricStatistics":     "EndTime=2026-01-01T00%3A00%3A00Z&MetricName=x&Namespace=x&Period=1&StartTime=2026-01-01T00%3A00%3A00Z",
 	"ListMetrics":             "",

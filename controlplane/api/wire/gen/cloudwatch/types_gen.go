@@ -164,6 +164,18 @@ type EnableAlarmActionsInput struct {
 	AlarmNames []string
 }
 
+// Entity is the structure of that name in the model.
+type Entity struct {
+	KeyAttributes map[string]string
+	Attributes    map[string]string
+}
+
+// EntityMetricData is the structure of that name in the model.
+type EntityMetricData struct {
+	Entity     *Entity
+	MetricData []*MetricDatum
+}
+
 // EvaluationCriteria is the structure of that name in the model.
 type EvaluationCriteria struct {
 	PromQLCriteria *AlarmPromQLCriteria `xml:"PromQLCriteria"`
@@ -443,6 +455,7 @@ type PutMetricAlarmInput struct {
 type PutMetricDataInput struct {
 	Namespace              *string
 	MetricData             []*MetricDatum
+	EntityMetricData       []*EntityMetricData
 	StrictEntityValidation *bool
 }
 

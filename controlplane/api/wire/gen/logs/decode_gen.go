@@ -164,7 +164,13 @@ func (v *DescribeLogGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		case "logGroupClass":
 			d.Default(k, "STANDARD")
 		case "logGroupIdentifiers":
-			d.Refuse(k)
+			v.LogGroupIdentifiers = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.LogGroupIdentifiers = append(v.LogGroupIdentifiers, *e)
+				}
+			}
+			d.Count(k, len(v.LogGroupIdentifiers), 1, 50)
 		default:
 			d.Unknown(k)
 		}

@@ -52,6 +52,7 @@ type DescribeLogGroupsRequest struct {
 	NextToken             *string
 	Limit                 *int64
 	IncludeLinkedAccounts *bool
+	LogGroupIdentifiers   []string
 }
 
 // DescribeLogGroupsResponse is the structure of that name in the model.
