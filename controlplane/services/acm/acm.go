@@ -2,7 +2,7 @@
 package acm
 
 import (
-	"reflect"
+	"cmp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -12,7 +12,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -29,7 +28,7 @@ var (
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: acm.Service, Register: register, Tags: tagsOf}
+	return kit.Service{API: acm.Service, Register: register, Tags: taggable.Of}
 }
 
 func register(r *kit.Registry) {
@@ -56,8 +55,7 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	if name == "ListCertificates" {
 		return nil
 	}
-	named := reflect.ValueOf(in).Elem().FieldByName("CertificateArn").Interface().(*string)
-	out := wire.Resource{ARN: ptr.Or(named, c.ARN("acm", "certificate/*"))}
+	out := wire.Resource{ARN: cmp.Or(kit.Member(in, "CertificateArn"), c.ARN("acm", "certificate/*"))}
 	out = out.With("acm:CertificateKeyPairOrigin", keyPairOrigin)
 	if in, ok := in.(*acm.ImportCertificateRequest); ok && len(in.Tags) > 0 {
 		return []wire.Resource{out, {ARN: out.ARN, Action: "acm:AddTagsToCertificate", Keys: out.Keys}}
@@ -65,9 +63,9 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	return []wire.Resource{out}
 }
 
-func tagsOf(c *action.Call, certificate arn.ARN) model.Tags {
-	x, _ := find(c, certificate.String())
-	return ptr.Val(x).Tags
+var taggable = kit.Taggable[model.Certificate]{
+	Rule: tagRule, Table: store.Certificates, Find: find,
+	Tags: func(row *model.Certificate) *model.Tags { return &row.Tags },
 }
 
 // find returns a copy of one of the caller's certificates.
@@ -123,18 +121,11 @@ func get(c *action.Call, in *acm.GetCertificateRequest) (*acm.GetCertificateResp
 	if err != nil {
 		return nil, err
 	}
-	out := &acm.GetCertificateResponse{Certificate: &x.Leaf}
-	if x.Chain != "" {
-		out.CertificateChain = &x.Chain
-	}
-	return out, nil
+	return &acm.GetCertificateResponse{Certificate: &x.Leaf, CertificateChain: ptr.NonZero(x.Chain)}, nil
 }
 
 func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificatesResponse, error) {
 	filters, owner := ptr.Val(in.Includes), store.Key(c.Account, c.Region)
-	if len(filters.KeyUsage)+len(filters.ExtendedKeyUsage) > 0 || in.SortBy != nil {
-		return nil, invalid("Certificates cannot be sorted, or filtered by key usage.")
-	}
 	among := func(wanted []string, s string) bool { return len(wanted) == 0 || slices.Contains(wanted, s) }
 	rows, next, err := kit.Page(c, pager, in.MaxItems, in.NextToken, kit.Listing[*model.Certificate]{
 		Name: "ListCertificates", Rows: store.Certificates.By(c, "owner", owner), Key: func(x *model.Certificate) string { return x.ID },
@@ -144,9 +135,6 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 				among(in.CertificateKeyPairOrigins, keyPairOrigin)
 		},
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &acm.ListCertificatesResponse{NextToken: next, CertificateSummaryList: []*acm.CertificateSummary{}}
 	for _, x := range rows {
 		d := toDetail(c, x)
@@ -156,7 +144,7 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 			CertificateKeyPairOrigin: d.CertificateKeyPairOrigin,
 		})
 	}
-	return out, nil
+	return out, err
 }
 
 func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertificateResult, error) {
@@ -171,14 +159,7 @@ func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertif
 }
 
 func addTags(c *action.Call, in *acm.AddTagsToCertificateRequest) (*acm.AddTagsToCertificateResult, error) {
-	x, err := find(c, *in.CertificateArn)
-	if err != nil {
-		return nil, err
-	}
-	if x.Tags, err = tagRule.Add(x.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.Certificates.Put(c.Tx, x)
+	return nil, taggable.Change(c, *in.CertificateArn, in)
 }
 
 func removeTags(c *action.Call, in *acm.RemoveTagsFromCertificateRequest) (*acm.RemoveTagsFromCertificateResult, error) {
@@ -196,10 +177,7 @@ func removeTags(c *action.Call, in *acm.RemoveTagsFromCertificateRequest) (*acm.
 }
 
 func listTags(c *action.Call, in *acm.ListTagsForCertificateRequest) (*acm.ListTagsForCertificateResponse, error) {
-	x, err := find(c, *in.CertificateArn)
-	if err != nil {
-		return nil, err
-	}
-	tags := kit.TagList(x.Tags, func(key, value *string) *acm.Tag { return &acm.Tag{Key: key, Value: value} })
-	return &acm.ListTagsForCertificateResponse{Tags: tags}, nil
+	tags, err := taggable.Get(c, *in.CertificateArn)
+	list := kit.TagList(tags, func(key, value *string) *acm.Tag { return &acm.Tag{Key: key, Value: value} })
+	return &acm.ListTagsForCertificateResponse{Tags: list}, err
 }

@@ -26,14 +26,6 @@ func trails(c *action.Call, references ...string) (out []wire.Resource) {
 	return out
 }
 
-// tagsOf implements kit.Service.Tags.
-func tagsOf(c *action.Call, a arn.ARN) model.Tags {
-	if t, err := find(c, a.String()); err == nil {
-		return t.Tags
-	}
-	return nil
-}
-
 // resources returns the resources of a request.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	switch in := in.(type) {
@@ -45,28 +37,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return out
 	case *cloudtrail.UpdateTrailRequest:
 		return withRoleAndKey(c, *in.Name, in.CloudWatchLogsRoleArn, in.KmsKeyId)
-	case *cloudtrail.DeleteTrailRequest:
-		return trails(c, *in.Name)
-	case *cloudtrail.GetTrailRequest:
-		return trails(c, *in.Name)
-	case *cloudtrail.StartLoggingRequest:
-		return trails(c, *in.Name)
-	case *cloudtrail.StopLoggingRequest:
-		return trails(c, *in.Name)
-	case *cloudtrail.GetTrailStatusRequest:
-		return trails(c, *in.Name)
-	case *cloudtrail.PutEventSelectorsRequest:
-		return trails(c, *in.TrailName)
-	case *cloudtrail.GetEventSelectorsRequest:
-		return trails(c, *in.TrailName)
-	case *cloudtrail.AddTagsRequest:
-		return trails(c, *in.ResourceId)
-	case *cloudtrail.RemoveTagsRequest:
-		return trails(c, *in.ResourceId)
-	case *cloudtrail.ListTagsRequest:
-		return trails(c, in.ResourceIdList...)
 	}
-	return nil
+	return trails(c, kit.Members(in, "Name", "TrailName", "ResourceId", "ResourceIdList")...)
 }
 
 // withRoleAndKey returns a trail, followed by the permissions for the role and the key that it is given.

@@ -14,7 +14,7 @@ type API struct{ env *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register, Tags: tagsOf}
+	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of}
 }
 
 func (a *API) register(r *kit.Registry) {

@@ -9,17 +9,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 func (a *API) lookupEvents(c *action.Call, in *cloudtrail.LookupEventsRequest) (*cloudtrail.LookupEventsResponse, error) {
 	out := &cloudtrail.LookupEventsResponse{Events: []*cloudtrail.Event{}}
-	q := trail.Query{Account: c.Account, Region: c.Region, Max: 50}
-	if in.MaxResults != nil {
-		if *in.MaxResults < 1 || *in.MaxResults > 50 {
-			return nil, apierr.New("InvalidMaxResultsException", "MaxResults is %d: 1 to 50 is valid.", *in.MaxResults)
-		}
-		q.Max = int(*in.MaxResults)
-	}
+	q := trail.Query{Account: c.Account, Region: c.Region, Max: int(ptr.Or(in.MaxResults, 50))}
 	if len(in.LookupAttributes) > 1 {
 		return nil, apierr.New("InvalidLookupAttributesException", "You can use one lookup attribute at a time.")
 	}
@@ -70,9 +65,7 @@ func show(e trail.Entry) (*cloudtrail.Event, error) {
 	out := &cloudtrail.Event{
 		EventId: &r.ID, EventName: &r.Name, ReadOnly: new(strconv.FormatBool(r.ReadOnly)), EventTime: new(time.Unix(e.At/1e9, 0).UTC()), EventSource: &r.Source,
 		Username: new(r.Username()), Resources: []*cloudtrail.Resource{}, CloudTrailEvent: new(string(e.Event)),
-	}
-	if r.Identity.AccessKey != "" {
-		out.AccessKeyId = &r.Identity.AccessKey
+		AccessKeyId: ptr.NonZero(r.Identity.AccessKey),
 	}
 	for _, x := range r.Resources {
 		out.Resources = append(out.Resources, &cloudtrail.Resource{ResourceType: &x.Type, ResourceName: &x.Name})

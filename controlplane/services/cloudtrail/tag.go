@@ -4,32 +4,27 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 var tagRule = kit.TagRule{Invalid: "InvalidTagParameterException", TooMany: "TagsLimitExceededException"}
 
+var taggable = kit.Taggable[model.Trail]{
+	Rule: tagRule, Table: store.Trails, Find: find,
+	Tags: func(row *model.Trail) *model.Tags { return &row.Tags },
+}
+
 func (a *API) addTags(c *action.Call, in *cloudtrail.AddTagsRequest) (*cloudtrail.AddTagsResponse, error) {
-	next, err := changed(c, *in.ResourceId)
-	if err != nil {
-		return nil, err
-	}
-	if next.Tags, err = tagRule.Add(next.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.Trails.Put(c.Tx, next)
+	return nil, taggable.Change(c, *in.ResourceId, in)
 }
 
 func (a *API) removeTags(c *action.Call, in *cloudtrail.RemoveTagsRequest) (*cloudtrail.RemoveTagsResponse, error) {
-	next, err := changed(c, *in.ResourceId)
+	next, err := find(c, *in.ResourceId)
 	if err != nil {
 		return nil, err
 	}
-	var keys []string
-	for _, t := range in.TagsList {
-		keys = append(keys, *t.Key)
-	}
-	next.Tags = tagRule.Remove(next.Tags, keys)
+	next.Tags = tagRule.Remove(next.Tags, kit.Map(in.TagsList, func(t *cloudtrail.Tag) string { return *t.Key }))
 	return nil, store.Trails.Put(c.Tx, next)
 }
 

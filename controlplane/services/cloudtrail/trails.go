@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
@@ -26,11 +25,11 @@ var (
 
 func trailID(c *action.Call, name string) string { return store.Key(c.Account, c.Region, name) }
 
-// find returns the caller's trail of a name or an ARN.
+// find returns a copy of the caller's trail, by its name or ARN.
 func find(c *action.Call, reference string) (*model.Trail, error) {
 	name := strings.TrimPrefix(reference, c.ARN("cloudtrail", "trail/"))
 	if t := store.Trails.Get(c, trailID(c, name)); t != nil && !strings.Contains(name, "\x1f") {
-		return t, nil
+		return new(*t), nil
 	}
 	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", apierr.Clip(reference), c.Account)
 }
@@ -67,7 +66,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	}
 	t := &model.Trail{
 		ID: trailID(c, *in.Name), Owned: c.Owner(), Name: *in.Name, MultiRegion: ptr.Val(in.IsMultiRegionTrail),
-		Global: in.IncludeGlobalServiceEvents == nil || *in.IncludeGlobalServiceEvents, Created: c.Now(),
+		Global: ptr.Or(in.IncludeGlobalServiceEvents, true), Created: c.Now(),
 	}
 	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
@@ -76,12 +75,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 	if t.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
-	s := toTrail(t)
-	return &cloudtrail.CreateTrailResponse{
-		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
-		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
-		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
-	}, store.Trails.Put(c.Tx, t)
+	return toSaved(t), store.Trails.Put(c.Tx, t)
 }
 
 // logTo sets the log group that also receives a trail's records. An empty ARN removes the group.
@@ -121,7 +115,7 @@ func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*c
 	if err := refuse(ptr.Val(in.SnsTopicName), ptr.Val(in.KmsKeyId), ptr.Val(in.EnableLogFileValidation), ptr.Val(in.IsOrganizationTrail)); err != nil {
 		return nil, err
 	}
-	next, err := changed(c, *in.Name)
+	next, err := find(c, *in.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -130,22 +124,7 @@ func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*c
 	}
 	ptr.Assign(&next.Global, in.IncludeGlobalServiceEvents)
 	ptr.Assign(&next.MultiRegion, in.IsMultiRegionTrail)
-	s := toTrail(next)
-	return &cloudtrail.UpdateTrailResponse{
-		Name: s.Name, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix, IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
-		TrailARN: s.TrailARN, LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
-		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
-	}, store.Trails.Put(c.Tx, next)
-}
-
-// changed returns a copy of the caller's trail, to be changed and put.
-func changed(c *action.Call, name string) (*model.Trail, error) {
-	t, err := find(c, name)
-	if err != nil {
-		return nil, err
-	}
-	next := *t
-	return &next, nil
+	return (*cloudtrail.UpdateTrailResponse)(toSaved(next)), store.Trails.Put(c.Tx, next)
 }
 
 func (a *API) deleteTrail(c *action.Call, in *cloudtrail.DeleteTrailRequest) (*cloudtrail.DeleteTrailResponse, error) {
@@ -171,6 +150,17 @@ func toTrail(t *model.Trail) *cloudtrail.Trail {
 	}
 	out.S3KeyPrefix = ptr.NonZero(t.Prefix)
 	return out
+}
+
+// toSaved returns the answer of CreateTrail. That of UpdateTrail has the same members.
+func toSaved(t *model.Trail) *cloudtrail.CreateTrailResponse {
+	s := toTrail(t)
+	return &cloudtrail.CreateTrailResponse{
+		Name: s.Name, TrailARN: s.TrailARN, S3BucketName: s.S3BucketName, S3KeyPrefix: s.S3KeyPrefix,
+		IncludeGlobalServiceEvents: s.IncludeGlobalServiceEvents, IsMultiRegionTrail: s.IsMultiRegionTrail,
+		LogFileValidationEnabled: s.LogFileValidationEnabled, IsOrganizationTrail: s.IsOrganizationTrail,
+		CloudWatchLogsLogGroupArn: s.CloudWatchLogsLogGroupArn, CloudWatchLogsRoleArn: s.CloudWatchLogsRoleArn,
+	}
 }
 
 func (a *API) getTrail(c *action.Call, in *cloudtrail.GetTrailRequest) (*cloudtrail.GetTrailResponse, error) {
@@ -200,7 +190,7 @@ func (a *API) listTrails(c *action.Call, in *cloudtrail.ListTrailsRequest) (*clo
 }
 
 func (a *API) startLogging(c *action.Call, in *cloudtrail.StartLoggingRequest) (*cloudtrail.StartLoggingResponse, error) {
-	next, err := changed(c, *in.Name)
+	next, err := find(c, *in.Name)
 	if err != nil || next.Logging {
 		return nil, err
 	}
@@ -209,7 +199,7 @@ func (a *API) startLogging(c *action.Call, in *cloudtrail.StartLoggingRequest) (
 }
 
 func (a *API) stopLogging(c *action.Call, in *cloudtrail.StopLoggingRequest) (*cloudtrail.StopLoggingResponse, error) {
-	next, err := changed(c, *in.Name)
+	next, err := find(c, *in.Name)
 	if err != nil || !next.Logging {
 		return nil, err
 	}
@@ -222,22 +212,17 @@ func (a *API) getTrailStatus(c *action.Call, in *cloudtrail.GetTrailStatusReques
 	if err != nil {
 		return nil, err
 	}
-	at := func(t time.Time) *time.Time {
-		if t.IsZero() {
-			return nil
-		}
-		return &t
-	}
-	out := &cloudtrail.GetTrailStatusResponse{IsLogging: &t.Logging, LatestDeliveryTime: at(t.Delivered), StartLoggingTime: at(t.Started), StopLoggingTime: at(t.Stopped)}
-	out.LatestDeliveryError = ptr.NonZero(t.Fault)
-	return out, nil
+	return &cloudtrail.GetTrailStatusResponse{
+		IsLogging: &t.Logging, StartLoggingTime: ptr.NonZero(t.Started.UTC()), StopLoggingTime: ptr.NonZero(t.Stopped.UTC()),
+		LatestDeliveryTime: ptr.NonZero(t.Delivered.UTC()), LatestDeliveryError: ptr.NonZero(t.Fault),
+	}, nil
 }
 
 func (a *API) putEventSelectors(c *action.Call, in *cloudtrail.PutEventSelectorsRequest) (*cloudtrail.PutEventSelectorsResponse, error) {
 	if len(in.AdvancedEventSelectors) > 0 {
 		return nil, unsupported("Advanced event selectors")
 	}
-	next, err := changed(c, *in.TrailName)
+	next, err := find(c, *in.TrailName)
 	if err != nil {
 		return nil, err
 	}
@@ -249,11 +234,10 @@ func (a *API) putEventSelectors(c *action.Call, in *cloudtrail.PutEventSelectors
 		if len(s.DataResources) > 0 {
 			return nil, unsupported("Data events")
 		}
-		row := model.TrailSelector{ReadWrite: cloudtrail.ReadWriteTypeAll, Management: s.IncludeManagementEvents == nil || *s.IncludeManagementEvents, Exclude: s.ExcludeManagementEventSources}
-		if s.ReadWriteType != nil {
-			row.ReadWrite = *s.ReadWriteType
-		}
-		next.Selectors = append(next.Selectors, row)
+		next.Selectors = append(next.Selectors, model.TrailSelector{
+			ReadWrite: ptr.Or(s.ReadWriteType, cloudtrail.ReadWriteTypeAll), Management: ptr.Or(s.IncludeManagementEvents, true),
+			Exclude: s.ExcludeManagementEventSources,
+		})
 	}
 	return &cloudtrail.PutEventSelectorsResponse{TrailARN: new(trailARN(next)), EventSelectors: selectors(next)}, store.Trails.Put(c.Tx, next)
 }

@@ -42,37 +42,18 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return alarms(in.AlarmNames...)
 	case *cloudwatch.DescribeAlarmHistoryInput:
 		return alarms(ptr.Or(in.AlarmName, "*"))
-	case *cloudwatch.DeleteAlarmsInput:
-		return alarms(in.AlarmNames...)
-	case *cloudwatch.SetAlarmStateInput:
-		return alarms(*in.AlarmName)
-	case *cloudwatch.EnableAlarmActionsInput:
-		return alarms(in.AlarmNames...)
-	case *cloudwatch.DisableAlarmActionsInput:
-		return alarms(in.AlarmNames...)
-	case *cloudwatch.TagResourceInput:
-		return alarms(nameIn(c, *in.ResourceARN))
-	case *cloudwatch.UntagResourceInput:
-		return alarms(nameIn(c, *in.ResourceARN))
-	case *cloudwatch.ListTagsForResourceInput:
-		return alarms(nameIn(c, *in.ResourceARN))
-	case *cloudwatch.PutDashboardInput:
-		return each(c, dashboardARN, []string{*in.DashboardName})
-	case *cloudwatch.GetDashboardInput:
-		return each(c, dashboardARN, []string{*in.DashboardName})
-	case *cloudwatch.DeleteDashboardsInput:
-		return each(c, dashboardARN, in.DashboardNames)
 	case *cloudwatch.PutMetricDataInput:
 		return []wire.Resource{wire.Resource{ARN: "*"}.With("cloudwatch:namespace", *in.Namespace)}
 	}
-	return nil
+	if tagged := kit.Member(in, "ResourceARN"); tagged != "" {
+		return alarms(nameIn(c, tagged))
+	}
+	dashboards := each(c, dashboardARN, kit.Members(in, "DashboardName", "DashboardNames"))
+	return append(dashboards, alarms(kit.Members(in, "AlarmName", "AlarmNames")...)...)
 }
 
-func each(c *action.Call, arnOf func(*action.Call, string) string, names []string) (out []wire.Resource) {
-	for _, name := range names {
-		out = append(out, wire.Resource{ARN: arnOf(c, name)})
-	}
-	return out
+func each(c *action.Call, arnOf func(*action.Call, string) string, names []string) []wire.Resource {
+	return kit.Map(names, func(name string) wire.Resource { return wire.Resource{ARN: arnOf(c, name)} })
 }
 
 // findings lists the alarms that act as the account's root because they are from an earlier release, and those that

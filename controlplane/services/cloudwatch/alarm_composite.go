@@ -16,7 +16,7 @@ import (
 func (a *api) putCompositeAlarm(c *action.Call, in *cloudwatch.PutCompositeAlarmInput) (*cloudwatch.PutCompositeAlarmResult, error) {
 	row := model.Alarm{
 		Owned: c.Owner(), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Rule: *in.AlarmRule,
-		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
+		Quiet: !ptr.Or(in.ActionsEnabled, true), OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
 		Suppressor: nameIn(c, ptr.Val(in.ActionsSuppressor)), Wait: time.Duration(ptr.Val(in.ActionsSuppressorWaitPeriod)) * time.Second, Extension: time.Duration(ptr.Val(in.ActionsSuppressorExtensionPeriod)) * time.Second,
 	}
 	rule, err := alarm.ParseRule(row.Rule)

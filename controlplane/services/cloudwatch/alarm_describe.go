@@ -63,9 +63,6 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 	rows, next, err := kit.Page(c, pager(100), in.MaxRecords, in.NextToken, kit.Listing[*model.Alarm]{
 		Name: "DescribeAlarms", From: from, Key: func(a *model.Alarm) string { return a.Name }, Match: match,
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &cloudwatch.DescribeAlarmsOutput{MetricAlarms: []*cloudwatch.MetricAlarm{}, CompositeAlarms: []*cloudwatch.CompositeAlarm{}, NextToken: next}
 	for _, a := range rows {
 		if a.Rule != "" {
@@ -74,7 +71,7 @@ func describeAlarms(c *action.Call, in *cloudwatch.DescribeAlarmsInput) (*cloudw
 			out.MetricAlarms = append(out.MetricAlarms, toAlarm(a))
 		}
 	}
-	return out, nil
+	return out, err
 }
 
 // relatives are the alarms that a composite one's rule names, or the composite ones whose rules name an alarm; nil if the request
@@ -123,12 +120,8 @@ func describeAlarmsForMetric(c *action.Call, in *cloudwatch.DescribeAlarmsForMet
 	return out, nil
 }
 
-func orEmpty(s []string) []string {
-	if s == nil {
-		return []string{}
-	}
-	return s
-}
+// orEmpty never returns nil, so that an answer has an empty list instead of no list.
+func orEmpty(s []string) []string { return append([]string{}, s...) }
 
 func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 	out := &cloudwatch.MetricAlarm{
@@ -152,54 +145,40 @@ func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 		}
 		return out
 	}
-	for i := range a.Queries {
-		out.Metrics = append(out.Metrics, toQuery(&a.Queries[i]))
-	}
+	out.Metrics = kit.Map(a.Queries, toQuery)
 	return out
 }
 
 func toDimensions(of []model.Dimension) []*cloudwatch.Dimension {
-	out := []*cloudwatch.Dimension{}
-	for _, d := range of {
-		out = append(out, &cloudwatch.Dimension{Name: &d.Name, Value: &d.Value})
-	}
-	return out
+	return kit.Map(of, func(d model.Dimension) *cloudwatch.Dimension {
+		return &cloudwatch.Dimension{Name: &d.Name, Value: &d.Value}
+	})
 }
 
-func toQuery(q *model.MetricQuery) *cloudwatch.MetricDataQuery {
+func toMetric(m model.Metric) *cloudwatch.Metric {
+	return &cloudwatch.Metric{Namespace: &m.Namespace, MetricName: &m.Name, Dimensions: toDimensions(m.Dimensions)}
+}
+
+func toQuery(q model.MetricQuery) *cloudwatch.MetricDataQuery {
 	out := &cloudwatch.MetricDataQuery{Id: &q.ID, Label: ptr.NonZero(q.Label), ReturnData: new(!q.Hidden)}
 	if q.Expression != "" {
-		out.Expression = &q.Expression
-		if q.Period > 0 {
-			out.Period = new(int64(q.Period))
-		}
+		out.Expression, out.Period = &q.Expression, ptr.NonZero(int64(q.Period))
 		return out
 	}
-	out.MetricStat = &cloudwatch.MetricStat{
-		Metric: &cloudwatch.Metric{Namespace: &q.Metric.Namespace, MetricName: &q.Metric.Name, Dimensions: toDimensions(q.Metric.Dimensions)},
-		Period: new(int64(q.Period)), Stat: &q.Stat, Unit: ptr.NonZero(q.Unit),
-	}
+	out.MetricStat = &cloudwatch.MetricStat{Metric: toMetric(q.Metric), Period: new(int64(q.Period)), Stat: &q.Stat, Unit: ptr.NonZero(q.Unit)}
 	return out
 }
 
 func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInput) (*cloudwatch.DescribeAlarmHistoryOutput, error) {
+	history := store.AlarmHistory.Prefix(c, "id", store.Key(c.Account, c.Region, ""))
+	if in.AlarmName != nil {
+		history = store.AlarmHistory.By(c, "alarm", alarm.ID(c.Owner(), *in.AlarmName))
+	}
 	var rows []*model.AlarmHistory
-	take := func(h *model.AlarmHistory) {
-		if (in.HistoryItemType == nil || h.Kind == *in.HistoryItemType) && (len(in.AlarmTypes) == 0 || slices.Contains(in.AlarmTypes, kindOf(h.Composite))) &&
+	for h := range history {
+		if ptr.Or(in.HistoryItemType, h.Kind) == h.Kind && (len(in.AlarmTypes) == 0 || slices.Contains(in.AlarmTypes, kindOf(h.Composite))) &&
 			!h.At.Before(ptr.Val(in.StartDate)) && (in.EndDate == nil || !h.At.After(*in.EndDate)) {
 			rows = append(rows, h)
-		}
-	}
-	if in.AlarmName != nil {
-		for h := range store.AlarmHistory.By(c, "alarm", alarm.ID(c.Owner(), *in.AlarmName)) {
-			take(h)
-		}
-	} else {
-		for h := range store.AlarmHistory.From(c, store.Key(c.Account, c.Region, "")) {
-			if h.Owned != c.Owner() {
-				break
-			}
-			take(h)
 		}
 	}
 	// The newest come first unless the request says otherwise, while a page's keys go up.
@@ -216,16 +195,13 @@ func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInp
 	taken, next, err := kit.Page(c, pager(100), in.MaxRecords, in.NextToken, kit.Listing[*model.AlarmHistory]{
 		Name: "DescribeAlarmHistory" + ptr.Val(in.ScanBy), Rows: slices.Values(rows), Key: key,
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &cloudwatch.DescribeAlarmHistoryOutput{AlarmHistoryItems: []*cloudwatch.AlarmHistoryItem{}, NextToken: next}
 	for _, h := range taken {
 		out.AlarmHistoryItems = append(out.AlarmHistoryItems, &cloudwatch.AlarmHistoryItem{
 			AlarmName: &h.Alarm, AlarmType: new(kindOf(h.Composite)), Timestamp: new(h.At.Truncate(time.Millisecond)), HistoryItemType: &h.Kind, HistorySummary: &h.Summary, HistoryData: &h.Data,
 		})
 	}
-	return out, nil
+	return out, err
 }
 
 // inverted is a key of ASCII in the order of the newest first.

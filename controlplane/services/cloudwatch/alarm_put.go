@@ -33,7 +33,7 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 	row := model.Alarm{
 		Owned: c.Owner(), Name: *in.AlarmName, Description: ptr.Val(in.AlarmDescription), Compare: *in.ComparisonOperator, Limit: ptr.Val(in.Threshold),
 		N: int(*in.EvaluationPeriods), M: int(ptr.Val(in.DatapointsToAlarm)), Missing: ptr.Val(in.TreatMissingData), Few: ptr.Val(in.EvaluateLowSampleCountPercentile),
-		Quiet: in.ActionsEnabled != nil && !*in.ActionsEnabled, OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
+		Quiet: !ptr.Or(in.ActionsEnabled, true), OnOK: in.OKActions, OnAlarm: in.AlarmActions, OnNoData: in.InsufficientDataActions,
 	}
 	var err error
 	if in.Metrics != nil {

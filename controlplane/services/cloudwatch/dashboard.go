@@ -83,16 +83,13 @@ func listDashboards(c *action.Call, in *cloudwatch.ListDashboardsInput) (*cloudw
 		Name: "ListDashboards", Rows: store.Dashboards.By(c, "account", c.Account), Key: func(r *model.Dashboard) string { return r.Name },
 		Match: func(r *model.Dashboard) bool { return strings.HasPrefix(r.Name, ptr.Val(in.DashboardNamePrefix)) },
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &cloudwatch.ListDashboardsOutput{DashboardEntries: []*cloudwatch.DashboardEntry{}, NextToken: next}
 	for _, r := range found {
 		out.DashboardEntries = append(out.DashboardEntries, &cloudwatch.DashboardEntry{
 			DashboardName: &r.Name, DashboardArn: new(dashboardARN(c, r.Name)), LastModified: &r.Written, Size: new(int64(len(r.Body))),
 		})
 	}
-	return out, nil
+	return out, err
 }
 
 // deleteDashboards deletes all that it is given, or none if one is not there.

@@ -207,13 +207,6 @@ func (a *api) listMetrics(c *action.Call, in *cloudwatch.ListMetricsInput) (*clo
 			})
 		},
 	})
-	if err != nil {
-		return nil, err
-	}
-	out := &cloudwatch.ListMetricsOutput{Metrics: []*cloudwatch.Metric{}, NextToken: next}
-	for _, name := range names {
-		m := named[name]
-		out.Metrics = append(out.Metrics, &cloudwatch.Metric{Namespace: &m.Namespace, MetricName: &m.Name, Dimensions: toDimensions(m.Dimensions)})
-	}
-	return out, nil
+	metrics := kit.Map(names, func(name string) *cloudwatch.Metric { return toMetric(named[name]) })
+	return &cloudwatch.ListMetricsOutput{Metrics: metrics, NextToken: next}, err
 }

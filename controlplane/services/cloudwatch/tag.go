@@ -15,6 +15,14 @@ import (
 
 var tagRule = kit.TagRule{Invalid: "ValidationError"}
 
+var taggable = kit.Taggable[model.Alarm]{
+	Rule: tagRule, Table: store.Alarms,
+	Find: func(c *action.Call, reference string) (*model.Alarm, error) {
+		return alarmNamed(c, nameIn(c, reference))
+	},
+	Tags: func(row *model.Alarm) *model.Tags { return &row.Tags },
+}
+
 func registerTags(r *kit.Registry) {
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: "cloudwatch", Name: name, Mutates: mutates, Resource: "tag", Partial: "only alarms"}
@@ -38,32 +46,15 @@ func alarmARN(c *action.Call, name string) string { return c.ARN("cloudwatch", "
 func nameIn(c *action.Call, text string) string { return strings.TrimPrefix(text, alarmARN(c, "")) }
 
 func tagResource(c *action.Call, in *cloudwatch.TagResourceInput) (*cloudwatch.TagResourceOutput, error) {
-	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
-	if err != nil {
-		return nil, err
-	}
-	next := *row
-	if next.Tags, err = tagRule.Add(row.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.Alarms.Put(c.Tx, &next)
+	return nil, taggable.Change(c, *in.ResourceARN, in)
 }
 
 func untagResource(c *action.Call, in *cloudwatch.UntagResourceInput) (*cloudwatch.UntagResourceOutput, error) {
-	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
-	if err != nil {
-		return nil, err
-	}
-	next := *row
-	next.Tags = tagRule.Remove(row.Tags, in.TagKeys)
-	return nil, store.Alarms.Put(c.Tx, &next)
+	return nil, taggable.Change(c, *in.ResourceARN, in)
 }
 
 func listTags(c *action.Call, in *cloudwatch.ListTagsForResourceInput) (*cloudwatch.ListTagsForResourceOutput, error) {
-	row, err := alarmNamed(c, nameIn(c, *in.ResourceARN))
-	if err != nil {
-		return nil, err
-	}
-	tags := kit.TagList(row.Tags, func(k, v *string) *cloudwatch.Tag { return &cloudwatch.Tag{Key: k, Value: v} })
-	return &cloudwatch.ListTagsForResourceOutput{Tags: tags}, nil
+	tags, err := taggable.Get(c, *in.ResourceARN)
+	list := kit.TagList(tags, func(key, value *string) *cloudwatch.Tag { return &cloudwatch.Tag{Key: key, Value: value} })
+	return &cloudwatch.ListTagsForResourceOutput{Tags: list}, err
 }

@@ -1,44 +1,28 @@
 package dlm
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
 )
 
 // principal is the service that an execution role must trust.
 const principal = "dlm.amazonaws.com"
 
 // resources returns the policy that a request is about, and the role that it passes.
-func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	id, role := "*", ""
-	switch in := in.(type) {
-	case *dlm.GetLifecyclePoliciesRequest:
+func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
+	if name == "GetLifecyclePolicies" {
 		return nil
-	case *dlm.CreateLifecyclePolicyRequest:
-		role = *in.ExecutionRoleArn
-	case *dlm.GetLifecyclePolicyRequest:
-		id = *in.PolicyId
-	case *dlm.UpdateLifecyclePolicyRequest:
-		id, role = *in.PolicyId, ptr.Val(in.ExecutionRoleArn)
-	case *dlm.DeleteLifecyclePolicyRequest:
-		id = *in.PolicyId
-	case *dlm.TagResourceRequest:
-		id = idOf(c, *in.ResourceArn)
-	case *dlm.UntagResourceRequest:
-		id = idOf(c, *in.ResourceArn)
-	case *dlm.ListTagsForResourceRequest:
-		id = idOf(c, *in.ResourceArn)
 	}
+	id := cmp.Or(kit.Member(in, "PolicyId"), idOf(c, kit.Member(in, "ResourceArn")), "*")
 	out := []wire.Resource{{ARN: policyARN(c.Owner(), id)}}
-	if role != "" {
+	if role := kit.Member(in, "ExecutionRoleArn"); role != "" {
 		out = append(out, kit.PassRole(role, principal, out[0].ARN))
 	}
 	return out

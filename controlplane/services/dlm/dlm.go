@@ -26,7 +26,7 @@ import (
 func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
-		API: dlm.Service, Register: api{env}.register, Tags: tagsOf, Findings: policies.findings,
+		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, Findings: policies.findings,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute}},
 	}
 }
@@ -106,19 +106,12 @@ func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) 
 	}
 	d := in.PolicyDetails
 	if p.Default != "" {
-		if d == nil {
-			d = &dlm.PolicyDetails{}
-		}
-		simple := *d
-		d = &simple
+		d = new(ptr.Val(d)) // a copy, because the request must not change
 		d.ResourceType, d.PolicyLanguage, d.PolicyType = &p.Default, new("SIMPLIFIED"), new(ofSnapshots)
 		if p.Default == "INSTANCE" {
 			d.PolicyType = new(ofImages)
 		}
 		simplified(d, in.CreateInterval, in.RetainInterval, in.CopyTags, in.ExtendDeletion, in.Exclusions)
-		if in.CrossRegionCopyTargets != nil {
-			return nil, invalid("Copies to other regions are not supported here.")
-		}
 	} else if d == nil {
 		return nil, invalid("The request needs PolicyDetails, or DefaultPolicy.")
 	}
@@ -153,10 +146,7 @@ func getPolicy(c *action.Call, in *dlm.GetLifecyclePolicyRequest) (*dlm.GetLifec
 	}
 	out := &dlm.LifecyclePolicy{
 		PolicyId: &p.ID, Description: &p.Description, State: new(state(p)), StatusMessage: new(cmp.Or(p.Message, state(p))), ExecutionRoleArn: &p.Role, DateCreated: &p.Created, DateModified: &p.Modified,
-		PolicyDetails: d, Tags: p.Tags, PolicyArn: new(policyARN(p.Owned, p.ID)),
-	}
-	if p.Default != "" {
-		out.DefaultPolicy = new(true)
+		PolicyDetails: d, Tags: p.Tags, PolicyArn: new(policyARN(p.Owned, p.ID)), DefaultPolicy: ptr.NonZero(p.Default != ""),
 	}
 	return &dlm.GetLifecyclePolicyResponse{Policy: out}, nil
 }
@@ -171,11 +161,10 @@ func getPolicies(c *action.Call, in *dlm.GetLifecyclePoliciesRequest) (*dlm.GetL
 		if !wanted(p, d, in) {
 			continue
 		}
-		s := &dlm.LifecyclePolicySummary{PolicyId: &p.ID, Description: &p.Description, State: new(state(p)), Tags: p.Tags, PolicyType: d.PolicyType}
-		if p.Default != "" {
-			s.DefaultPolicy = new(true)
-		}
-		out.Policies = append(out.Policies, s)
+		out.Policies = append(out.Policies, &dlm.LifecyclePolicySummary{
+			PolicyId: &p.ID, Description: &p.Description, State: new(state(p)), Tags: p.Tags, PolicyType: d.PolicyType,
+			DefaultPolicy: ptr.NonZero(p.Default != ""),
+		})
 	}
 	return out, nil
 }

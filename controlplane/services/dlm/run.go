@@ -172,10 +172,7 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 		return first
 	}
 	for v := range rowsOf(r, store.Volumes, p.Account) {
-		root := false
-		if i := store.Instances.Get(r, v.Instance); i != nil {
-			root = i.RootVolume == v.ID
-		}
+		root := ptr.Val(store.Instances.Get(r, v.Instance)).RootVolume == v.ID
 		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !excluded(d, v.Tags, v.Type, root) {
 			take(v.ID, v.Owned, v.Tags)
 		}
@@ -282,11 +279,8 @@ func specs(resourceType string, tags model.Tags) []*gen.TagSpecification {
 	if len(tags) == 0 {
 		return nil
 	}
-	out := &gen.TagSpecification{ResourceType: &resourceType}
-	for k, v := range tags {
-		out.Tags = append(out.Tags, &gen.Tag{Key: &k, Value: &v})
-	}
-	return []*gen.TagSpecification{out}
+	list := kit.TagList(tags, func(key, value *string) *gen.Tag { return &gen.Tag{Key: key, Value: value} })
+	return []*gen.TagSpecification{{ResourceType: &resourceType, Tags: list}}
 }
 
 // finish marks a snapshot as the policy's, and shares it.

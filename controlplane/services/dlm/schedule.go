@@ -1,12 +1,14 @@
 package dlm
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/cron"
 	"github.com/micacloud/mica/internal/ptr"
@@ -26,9 +28,7 @@ const (
 
 // check refuses what a policy cannot be, and fills in what it is if its maker did not say.
 func check(d *dlm.PolicyDetails, simple bool) error {
-	if d.PolicyType == nil {
-		d.PolicyType = new(ofSnapshots)
-	}
+	d.PolicyType = cmp.Or(d.PolicyType, new(ofSnapshots))
 	switch {
 	case *d.PolicyType != ofSnapshots && *d.PolicyType != ofImages, d.EventSource != nil, d.Actions != nil:
 		return invalid("Policies on events are not supported here.")
@@ -36,7 +36,7 @@ func check(d *dlm.PolicyDetails, simple bool) error {
 		return invalid("The only ResourceLocation here is CLOUD.")
 	}
 	if simple {
-		create, retain := orNumber(d.CreateInterval, defaultCreate), orNumber(d.RetainInterval, defaultRetain)
+		create, retain := ptr.Or(d.CreateInterval, defaultCreate), ptr.Or(d.RetainInterval, defaultRetain)
 		if create < 1 || create > 7 || retain < 2 || retain > 14 || retain <= create {
 			return invalid("A default policy makes something every 1 to 7 days and keeps it for 2 to 14, which must be longer.")
 		}
@@ -62,9 +62,7 @@ func check(d *dlm.PolicyDetails, simple bool) error {
 	}
 	names := map[string]bool{}
 	for i, s := range d.Schedules {
-		if s.Name == nil {
-			s.Name = new("Schedule " + strconv.Itoa(i+1))
-		}
+		s.Name = cmp.Or(s.Name, new("Schedule "+strconv.Itoa(i+1)))
 		if names[*s.Name] {
 			return invalid("Two schedules have the name '%s'.", *s.Name)
 		}
@@ -100,13 +98,6 @@ func checkSchedule(s *dlm.Schedule, on string) error {
 		return invalid("The schedule '%s': %v", *s.Name, err)
 	}
 	return nil
-}
-
-func orNumber(p *int64, otherwise int64) int64 {
-	if p == nil {
-		return otherwise
-	}
-	return *p
 }
 
 // next returns when a rule next makes something; zero: never again.
@@ -145,15 +136,11 @@ type schedule struct {
 // schedules returns a policy's. A default policy has one.
 func schedules(d *dlm.PolicyDetails) []schedule {
 	if d.ResourceType == nil {
-		var out []schedule
-		for _, s := range d.Schedules {
-			out = append(out, schedule{Schedule: s})
-		}
-		return out
+		return kit.Map(d.Schedules, func(s *dlm.Schedule) schedule { return schedule{Schedule: s} })
 	}
-	return []schedule{{days: int(orNumber(d.CreateInterval, defaultCreate)), Schedule: &dlm.Schedule{
+	return []schedule{{days: int(ptr.Or(d.CreateInterval, defaultCreate)), Schedule: &dlm.Schedule{
 		Name: new("Default"), CopyTags: d.CopyTags, CreateRule: &dlm.CreateRule{Interval: new(int64(24)), IntervalUnit: new("HOURS")},
-		RetainRule: &dlm.RetainRule{Interval: new(orNumber(d.RetainInterval, defaultRetain)), IntervalUnit: new("DAYS")},
+		RetainRule: &dlm.RetainRule{Interval: new(ptr.Or(d.RetainInterval, defaultRetain)), IntervalUnit: new("DAYS")},
 	}}}
 }
 

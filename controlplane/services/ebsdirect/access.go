@@ -15,22 +15,18 @@ import (
 )
 
 // resources returns the snapshots of a request, and the permissions that it needs on their KMS keys.
-func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+func resources(c *action.Call, _ string, in wire.Input) (out []wire.Resource) {
 	switch in := in.(type) {
-	case *ebs.ListSnapshotBlocksRequest:
-		return decrypted(c, in.SnapshotId)
-	case *ebs.ListChangedBlocksRequest:
-		return append(decrypted(c, in.FirstSnapshotId), decrypted(c, in.SecondSnapshotId)...)
-	case *ebs.GetSnapshotBlockRequest:
-		return decrypted(c, in.SnapshotId)
-	case *ebs.PutSnapshotBlockRequest:
-		return decrypted(c, in.SnapshotId)
 	case *ebs.CompleteSnapshotRequest:
 		return []wire.Resource{existing(c, *in.SnapshotId)}
 	case *ebs.StartSnapshotRequest:
 		return startResources(c, in)
 	}
-	return nil
+	for _, id := range kit.Members(in, "SnapshotId", "FirstSnapshotId", "SecondSnapshotId") {
+		out = append(out, existing(c, id))
+		out = append(out, decryptPermission(c, id)...)
+	}
+	return out
 }
 
 func snapshotARN(c *action.Call, id string) string {
@@ -65,14 +61,6 @@ func existing(c *action.Call, id string) wire.Resource {
 		parent = s.Parent
 	}
 	return described(c, id, s.Description, parent, int64(s.SizeGiB))
-}
-
-// decrypted returns a snapshot and the permission to decrypt its data key. It returns nothing if id is nil.
-func decrypted(c *action.Call, id *string) []wire.Resource {
-	if id == nil {
-		return nil
-	}
-	return append([]wire.Resource{existing(c, *id)}, decryptPermission(c, *id)...)
 }
 
 // decryptPermission returns kms:Decrypt on a snapshot's key. The key of a shared snapshot belongs to another account.

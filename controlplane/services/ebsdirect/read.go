@@ -24,11 +24,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A page of a list has so many blocks unless its reader wants less. Fewer than the least are not given out.
-const (
-	mostBlocks  = 10_000
-	leastBlocks = 100
-)
+// mostBlocks is the size of a page if the request gives none.
+const mostBlocks = 10_000
 
 // page is what a request asks for of a list of blocks.
 type page struct {
@@ -38,10 +35,7 @@ type page struct {
 
 // pageOf reads it. A token is where to go on, and of which list.
 func pageOf(list string, next *string, most, start *int64) (page, error) {
-	p := page{from: ptr.Val(start), limit: mostBlocks}
-	if most != nil {
-		p.limit = int32(min(max(*most, leastBlocks), mostBlocks))
-	}
+	p := page{from: ptr.Val(start), limit: int32(ptr.Or(most, mostBlocks))}
 	if next == nil {
 		return p, nil
 	}

@@ -21,23 +21,15 @@ import (
 )
 
 const (
-	maxSize     = 64 << 10 // GiB
-	maxOpen     = 100      // snapshots that an account sends at once
-	patience    = 60       // minutes
-	minPatience = 10
-	maxPatience = 72 * 60
+	maxSize  = 64 << 10 // GiB
+	maxOpen  = 100      // snapshots that an account sends at once
+	patience = 60       // minutes, if the request has no Timeout
 )
 
 func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.StartSnapshotResponse, error) {
-	wait := patience
-	if in.Timeout != nil {
-		wait = int(*in.Timeout)
-	}
 	switch {
 	case *in.VolumeSize < 1 || *in.VolumeSize > maxSize:
 		return nil, invalid("A VolumeSize of %d GiB is not between 1 and %d.", *in.VolumeSize, maxSize)
-	case wait < minPatience || wait > maxPatience:
-		return nil, invalid("A Timeout of %d minutes is not between %d and %d.", wait, minPatience, maxPatience)
 	case in.ParentSnapshotId != nil && (in.Encrypted != nil || in.KmsKeyArn != nil):
 		return nil, invalid("Encrypted and KmsKeyArn are the parent snapshot's: leave them out with ParentSnapshotId.")
 	case in.KmsKeyArn != nil && !ptr.Val(in.Encrypted):
@@ -49,7 +41,7 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 	}
 	s := model.Snapshot{
 		Owned: c.Owner(), SizeGiB: int(*in.VolumeSize), Description: ptr.Val(in.Description), Tags: tags,
-		Upload: model.SnapshotUpload{Patience: time.Duration(wait) * time.Minute},
+		Upload: model.SnapshotUpload{Patience: time.Duration(ptr.Or(in.Timeout, patience)) * time.Minute},
 	}
 	open := 0
 	for x := range store.Snapshots.By(c, "open", "open") {
@@ -68,11 +60,8 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		if parent.SizeGiB > s.SizeGiB {
 			return nil, invalid("A VolumeSize of %d GiB is smaller than that of the parent snapshot, %d GiB.", s.SizeGiB, parent.SizeGiB)
 		}
-	}
-	if parent == nil {
-		if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.env.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
-			return nil, err
-		}
+	} else if s.KMSKey, s.Key, err = ec2.SnapshotKey(c, a.env.Keys, in.Encrypted, in.KmsKeyArn); err != nil {
+		return nil, err
 	}
 	made, err := lifecycle.OpenSnapshot(c.Tx, parent, s)
 	if errors.Is(err, lifecycle.ErrNoRepository) {

@@ -2,7 +2,6 @@ package elbv2
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
@@ -37,7 +37,7 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 	for _, id := range namedARNs(c, in) {
 		out = append(out, withKeys(c, wire.Resource{ARN: id}, in))
 	}
-	if in, ok := in.(wire.Tagging); ok && strings.HasPrefix(name, "Create") && len(in.RequestTags()) > 0 {
+	if in, ok := in.(wire.Tagging); ok && strings.HasPrefix(name, "Create") && len(in.RequestTags()) > 0 && len(out) > 0 {
 		created := out[0].ARN
 		if child := map[string]string{"CreateListener": "listener", "CreateRule": "listener-rule"}[name]; child != "" {
 			created = childPrefix(created, child) + "*"
@@ -48,7 +48,7 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 }
 
 // namedARNs returns the resources that a request creates or changes. A new listener or rule is authorized on its parent.
-func namedARNs(c *action.Call, in wire.Input) (all []string) {
+func namedARNs(c *action.Call, in wire.Input) []string {
 	switch in := in.(type) {
 	case *elb.CreateLoadBalancerInput:
 		return []string{balancerPrefix(c, ptr.Val(in.Type), *in.Name) + "*"}
@@ -56,22 +56,10 @@ func namedARNs(c *action.Call, in wire.Input) (all []string) {
 		return []string{c.ARN(service, "targetgroup/"+*in.Name+"/*")}
 	case *elb.CreateTrustStoreInput:
 		return []string{c.ARN(service, "truststore/"+*in.Name+"/*")}
-	case *elb.AddTagsInput:
-		return in.ResourceArns
-	case *elb.RemoveTagsInput:
-		return in.ResourceArns
 	case *elb.SetRulePrioritiesInput:
-		for _, p := range in.RulePriorities {
-			all = append(all, ptr.Val(p.RuleArn))
-		}
-		return all
+		return kit.Map(in.RulePriorities, func(p *elb.RulePriorityPair) string { return ptr.Val(p.RuleArn) })
 	}
-	for _, member := range []string{"LoadBalancerArn", "ListenerArn", "RuleArn", "TargetGroupArn", "TrustStoreArn"} {
-		if f := reflect.ValueOf(in).Elem().FieldByName(member); f.IsValid() {
-			all = append(all, ptr.Val(f.Interface().(*string)))
-		}
-	}
-	return all
+	return kit.Members(in, "LoadBalancerArn", "ListenerArn", "RuleArn", "TargetGroupArn", "TrustStoreArn", "ResourceArns")
 }
 
 // withKeys adds the service's condition keys. A key has the default that the handler would use, so that leaving a member
@@ -107,9 +95,5 @@ func withListenerKeys(r wire.Resource, protocol, policy, currentPolicy string) w
 }
 
 func subnetIDs(plain []string, mapped []*elb.SubnetMapping) []string {
-	out := slices.Clone(plain)
-	for _, m := range mapped {
-		out = append(out, ptr.Val(m.SubnetId))
-	}
-	return out
+	return slices.Concat(plain, kit.Map(mapped, func(m *elb.SubnetMapping) string { return ptr.Val(m.SubnetId) }))
 }

@@ -66,10 +66,7 @@ func forward(c *action.Call, b *model.LoadBalancer, x *elb.Action) (out []model.
 		if err != nil {
 			return nil, 0, err
 		}
-		w := model.WeightedGroup{Group: g.ID, Weight: 1}
-		if t.Weight != nil {
-			w.Weight = int(*t.Weight)
-		}
+		w := model.WeightedGroup{Group: g.ID, Weight: int(ptr.Or(t.Weight, 1))}
 		switch other := balancing.BalancerOf(c, g.ID); {
 		case w.Weight < 0 || w.Weight > 999:
 			return nil, 0, invalid("The weight '%d' of a target group must be between 0 and 999", w.Weight)
@@ -99,10 +96,9 @@ var (
 
 func redirect(x *elb.RedirectActionConfig) (model.Redirect, error) {
 	r := model.Redirect{
-		Protocol: cmp.Or(ptr.Val(x.Protocol), "#{protocol}"), Host: cmp.Or(ptr.Val(x.Host), "#{host}"), Port: cmp.Or(ptr.Val(x.Port), "#{port}"), Path: cmp.Or(ptr.Val(x.Path), "/#{path}"), Query: "#{query}", Status: 302,
-	}
-	if x.Query != nil {
-		r.Query = *x.Query // which may be empty
+		Protocol: cmp.Or(ptr.Val(x.Protocol), "#{protocol}"), Host: cmp.Or(ptr.Val(x.Host), "#{host}"), Port: cmp.Or(ptr.Val(x.Port), "#{port}"),
+		Path: cmp.Or(ptr.Val(x.Path), "/#{path}"), Status: 302,
+		Query: ptr.Or(x.Query, "#{query}"), // it may be empty
 	}
 	if ptr.Val(x.StatusCode) == "HTTP_301" {
 		r.Status = 301
@@ -145,16 +141,11 @@ func fixedResponse(x *elb.FixedResponseActionConfig) (model.FixedResponse, error
 func toActions(all []model.ListenerAction) []*elb.Action {
 	out := []*elb.Action{}
 	for _, a := range all {
-		x := &elb.Action{Type: &a.Type}
-		if a.Order != 0 {
-			x.Order = new(int64(a.Order))
-		}
+		x := &elb.Action{Type: &a.Type, Order: ptr.NonZero(int64(a.Order))}
 		switch a.Type {
 		case "forward":
-			f := &elb.ForwardActionConfig{TargetGroupStickinessConfig: &elb.TargetGroupStickinessConfig{Enabled: new(a.Sticky > 0)}}
-			if a.Sticky > 0 {
-				f.TargetGroupStickinessConfig.DurationSeconds = new(int64(a.Sticky))
-			}
+			sticky := &elb.TargetGroupStickinessConfig{Enabled: new(a.Sticky > 0), DurationSeconds: ptr.NonZero(int64(a.Sticky))}
+			f := &elb.ForwardActionConfig{TargetGroupStickinessConfig: sticky}
 			for _, g := range a.Groups {
 				f.TargetGroups = append(f.TargetGroups, &elb.TargetGroupTuple{TargetGroupArn: &g.Group, Weight: new(int64(g.Weight))})
 			}

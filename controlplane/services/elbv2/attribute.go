@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // attribute is a setting by name and value. check says what is wrong with a value, in words that follow it.
@@ -59,7 +61,7 @@ func fixed(value string) attribute {
 
 func words(fallback string) attribute {
 	return attribute{fallback, func(v string) string {
-		if len(v) > 1024 || strings.ContainsFunc(v, func(r rune) bool { return r < ' ' || r > '~' }) {
+		if len(v) > 1024 || !isPrintable(v) {
 			return "is not valid"
 		}
 		return ""
@@ -153,32 +155,40 @@ func groupAttributes(g *model.TargetGroup) map[string]attribute {
 	return flowGroup
 }
 
-// set returns attributes with one more. Terraform leaves out what is "not recognized", and goes on.
-func set(known map[string]attribute, what string, have map[string]string, key, value string) (map[string]string, error) {
-	a, ok := known[key]
-	if !ok {
-		return nil, invalid("%s attribute key '%s' is not recognized", what, apierr.Clip(key))
-	}
-	if why := a.check(value); why != "" {
-		return nil, invalid("%s attribute value '%s' of '%s' %s", what, apierr.Clip(value), key, why)
-	}
-	out := maps.Clone(have)
-	if out == nil {
-		out = map[string]string{}
-	}
-	delete(out, key)
-	if value != a.fallback {
-		out[key] = value
+// keyValue is the form of the API's three attribute types.
+type keyValue = struct {
+	Key   *string `xml:"Key"`
+	Value *string `xml:"Value"`
+}
+
+// setAttributes returns a copy of have with a request's changes. A default value is not stored. Terraform looks for the
+// words "not recognized", and then tries again without that attribute.
+func setAttributes[A ~keyValue](known map[string]attribute, what string, have map[string]string, changes []*A) (map[string]string, error) {
+	out := model.Tags(have).Clone()
+	for _, change := range changes {
+		key, value := ptr.Val(keyValue(*change).Key), ptr.Val(keyValue(*change).Value)
+		a, ok := known[key]
+		if !ok {
+			return nil, invalid("%s attribute key '%s' is not recognized", what, apierr.Clip(key))
+		}
+		if why := a.check(value); why != "" {
+			return nil, invalid("%s attribute value '%s' of '%s' %s", what, apierr.Clip(value), key, why)
+		}
+		delete(out, key)
+		if value != a.fallback {
+			out[key] = value
+		}
 	}
 	return out, nil
 }
 
-// all returns the sorted names of the known attributes, and their values.
-func all(known map[string]attribute, have map[string]string) (keys []string, value map[string]string) {
-	value = map[string]string{}
-	for k, a := range known {
-		value[k] = a.fallback
-	}
-	maps.Copy(value, have)
-	return slices.Sorted(maps.Keys(known)), value
+// toAttributes returns all known attributes in the order of their names, with their stored or default values.
+func toAttributes[A ~keyValue](known map[string]attribute, have map[string]string) []*A {
+	return kit.Map(slices.Sorted(maps.Keys(known)), func(key string) *A {
+		value, ok := have[key]
+		if !ok {
+			value = known[key].fallback
+		}
+		return &A{Key: &key, Value: &value}
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
@@ -61,6 +62,23 @@ func invalid(format string, args ...any) error { return apierr.New("ValidationEr
 
 // notFound is how ELB says that something is not there.
 func notFound(code, what string) error { return apierr.New(code, "%s not found", what) }
+
+// findAll returns the rows that a request names, or the error for the first one that does not exist.
+func findAll[R any](c *action.Call, references []string, find func(*action.Call, string) (R, error)) (rows []R, _ error) {
+	for _, reference := range references {
+		row, err := find(c, reference)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// isPrintable reports whether a text has only printable ASCII characters and spaces.
+func isPrintable(s string) bool {
+	return !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' })
+}
 
 // digits are the last part of an ARN.
 func digits() string {

@@ -50,7 +50,7 @@ func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateLis
 		return nil, err
 	}
 	l := &model.Listener{ID: childPrefix(b.ID, "listener") + digits(), Owned: b.Owned, Balancer: b.ID, Created: c.Now()}
-	if l.Tags, err = withTags(nil, in); err != nil {
+	if l.Tags, err = newTags(in); err != nil {
 		return nil, err
 	}
 	if err := shape(c, b, l, &elb.ModifyListenerInput{Port: in.Port, Protocol: in.Protocol, SslPolicy: in.SslPolicy, Certificates: in.Certificates, DefaultActions: in.DefaultActions, AlpnPolicy: in.AlpnPolicy, MutualAuthentication: in.MutualAuthentication}); err != nil {
@@ -64,12 +64,8 @@ func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateLis
 
 // shape gives a listener what a request says, and checks the whole.
 func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.ModifyListenerInput) error {
-	if in.Protocol != nil {
-		l.Protocol = *in.Protocol
-	}
-	if in.Port != nil {
-		l.Port = int(*in.Port)
-	}
+	ptr.Assign(&l.Protocol, in.Protocol)
+	l.Port = int(ptr.Or(in.Port, int64(l.Port)))
 	switch {
 	case l.Protocol == "":
 		return invalid("A listener protocol must be specified")
@@ -148,16 +144,9 @@ func shapeTLS(c *action.Call, l *model.Listener, in *elb.ModifyListenerInput) er
 }
 
 func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.DescribeListenersOutput, error) {
-	out := &elb.DescribeListenersOutput{Listeners: []*elb.Listener{}}
-	for _, id := range in.ListenerArns {
-		l, err := findListener(c, id)
-		if err != nil {
-			return nil, err
-		}
-		out.Listeners = append(out.Listeners, toListener(l))
-	}
 	if len(in.ListenerArns) > 0 {
-		return out, nil
+		found, err := findAll(c, in.ListenerArns, findListener)
+		return &elb.DescribeListenersOutput{Listeners: kit.Map(found, toListener)}, err
 	}
 	if in.LoadBalancerArn == nil {
 		return nil, invalid("You must specify either listener ARNs or a load balancer ARN")
@@ -169,11 +158,7 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
 		Name: "DescribeListeners/" + b.ID, Rows: store.Listeners.By(c, "balancer", b.ID), Key: func(l *model.Listener) string { return l.ID },
 	})
-	for _, l := range found {
-		out.Listeners = append(out.Listeners, toListener(l))
-	}
-	out.NextMarker = next
-	return out, err
+	return &elb.DescribeListenersOutput{Listeners: kit.Map(found, toListener), NextMarker: next}, err
 }
 
 func toListener(l *model.Listener) *elb.Listener {
@@ -226,12 +211,8 @@ func listenerAttributes(l *model.Listener) map[string]attribute {
 	return map[string]attribute{"tcp.idle_timeout.seconds": fixed("350")}
 }
 
-func toListenerAttributes(l *model.Listener) (out []*elb.ListenerAttribute) {
-	keys, value := all(listenerAttributes(l), l.Attributes)
-	for _, k := range keys {
-		out = append(out, &elb.ListenerAttribute{Key: &k, Value: new(value[k])})
-	}
-	return out
+func toListenerAttributes(l *model.Listener) []*elb.ListenerAttribute {
+	return toAttributes[elb.ListenerAttribute](listenerAttributes(l), l.Attributes)
 }
 
 func describeListenerAttributes(c *action.Call, in *elb.DescribeListenerAttributesRequest) (*elb.DescribeListenerAttributesResult, error) {
@@ -248,10 +229,8 @@ func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRe
 		return nil, err
 	}
 	next := *l
-	for _, a := range in.Attributes {
-		if next.Attributes, err = set(listenerAttributes(l), "Listener", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
-			return nil, err
-		}
+	if next.Attributes, err = setAttributes(listenerAttributes(l), "Listener", l.Attributes, in.Attributes); err != nil {
+		return nil, err
 	}
 	if len(next.Attributes) > 0 && !c.Knows(5) {
 		return nil, store.ErrUpgrading

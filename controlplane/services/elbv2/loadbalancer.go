@@ -43,6 +43,13 @@ func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 	return nil, apierr.New("LoadBalancerNotFound", "Load balancer '%s' not found", apierr.Clip(id))
 }
 
+func balancerNamed(c *action.Call, name string) (*model.LoadBalancer, error) {
+	if b := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, name)); b != nil {
+		return b, nil
+	}
+	return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", apierr.Clip(name))
+}
+
 func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
 	if !c.Knows(4) {
 		return nil, store.ErrUpgrading
@@ -56,10 +63,6 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		return nil, invalid("Load balancer type '%s' is not supported. Use 'application' or 'network'", b.Type)
 	case strings.HasPrefix(b.Name, "internal-"):
 		return nil, invalid("Load balancer name '%s' cannot begin with 'internal-'", b.Name)
-	case ptr.Val(in.IpAddressType) != "" && *in.IpAddressType != "ipv4":
-		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
-	case in.CustomerOwnedIpv4Pool != nil:
-		return nil, invalid("Customer-owned address pools are not supported")
 	}
 	var err error
 	if b.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {
@@ -69,10 +72,10 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 	if b.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
-	if b.Tags, err = withTags(nil, in); err != nil {
+	if b.Tags, err = newTags(in); err != nil {
 		return nil, err
 	}
-	if was := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, b.Name)); was != nil {
+	if was, _ := balancerNamed(c, b.Name); was != nil {
 		if was.Type != b.Type || was.Internal != b.Internal || !slices.Equal(was.Subnets, b.Subnets) || !slices.Equal(was.Groups, b.Groups) {
 			return nil, apierr.New("DuplicateLoadBalancerName", "A load balancer with the same name '%s' exists, but with different settings", b.Name)
 		}
@@ -129,22 +132,16 @@ func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []stri
 		return nil, invalid("At least one subnet must be specified")
 	case len(out) < 2 && b.Type == model.BalancerApplication && !nodes.oneZone(c.Region):
 		return nil, invalid("At least two subnets in two different Availability Zones must be specified")
-	case !b.Internal && !attached(c, vpc):
+	case !b.Internal && !store.InternetGateways.Has(c, "vpc", vpc):
 		return nil, apierr.New("InvalidSubnet", "VPC %s has no internet gateway", vpc)
 	}
 	slices.SortFunc(out, func(x, y model.BalancerSubnet) int { return cmp.Compare(x.Zone, y.Zone) })
 	return out, nil
 }
 
-func attached(c *action.Call, vpc string) bool {
-	return store.InternetGateways.Has(c, "vpc", vpc)
-}
-
 // checkMapping takes the addresses that a user chose for a subnet.
 func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb.SubnetMapping, x *model.BalancerSubnet) error {
 	switch {
-	case m.IPv6Address != nil:
-		return invalid("IPv6 addresses are not supported")
 	case b.Type == model.BalancerApplication && (m.AllocationId != nil || m.PrivateIPv4Address != nil):
 		return invalid("Addresses cannot be specified for application load balancers")
 	case m.AllocationId != nil && b.Internal:
@@ -199,43 +196,26 @@ func securityGroups(c *action.Call, b *model.LoadBalancer, wanted []string) (out
 }
 
 func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (*elb.DescribeLoadBalancersOutput, error) {
-	out := &elb.DescribeLoadBalancersOutput{LoadBalancers: []*elb.LoadBalancer{}}
+	show := func(b *model.LoadBalancer) *elb.LoadBalancer { return toBalancer(c, b) }
 	if len(in.LoadBalancerArns) > 0 || len(in.Names) > 0 {
-		for _, id := range in.LoadBalancerArns {
-			b, err := findBalancer(c, id)
-			if err != nil {
-				return nil, err
-			}
-			out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
-		}
-		for _, name := range in.Names {
-			b := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, name))
-			if b == nil {
-				return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", apierr.Clip(name))
-			}
-			out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
-		}
-		return out, nil
+		byARN, errARN := findAll(c, in.LoadBalancerArns, findBalancer)
+		byName, errName := findAll(c, in.Names, balancerNamed)
+		return &elb.DescribeLoadBalancersOutput{LoadBalancers: kit.Map(append(byARN, byName...), show)}, cmp.Or(errARN, errName)
 	}
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.LoadBalancer]{
 		Name: "DescribeLoadBalancers", Rows: store.LoadBalancers.By(c, "account", c.Account),
 		Key: func(b *model.LoadBalancer) string { return b.ID }, Match: func(b *model.LoadBalancer) bool { return b.Region == c.Region },
 	})
-	for _, b := range found {
-		out.LoadBalancers = append(out.LoadBalancers, toBalancer(c, b))
-	}
-	out.NextMarker = next
-	return out, err
+	return &elb.DescribeLoadBalancersOutput{LoadBalancers: kit.Map(found, show), NextMarker: next}, err
 }
 
 func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
 	state, reason := balancing.StateOf(r, b)
-	out := &elb.LoadBalancer{
+	return &elb.LoadBalancer{
 		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
 		State: &elb.LoadBalancerState{Code: &state, Reason: ptr.NonZero(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
 		EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(b.Attributes[attrPrivateLink]),
 	}
-	return out
 }
 
 // hostedZone is the id of the DNS zone that the names of load balancers are in, for who makes aliases.
@@ -295,12 +275,8 @@ func describeBalancerAttributes(c *action.Call, in *elb.DescribeLoadBalancerAttr
 	return &elb.DescribeLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(b)}, nil
 }
 
-func toBalancerAttributes(b *model.LoadBalancer) (out []*elb.LoadBalancerAttribute) {
-	keys, value := all(balancerAttributes[b.Type], b.Attributes)
-	for _, k := range keys {
-		out = append(out, &elb.LoadBalancerAttribute{Key: &k, Value: new(value[k])})
-	}
-	return out
+func toBalancerAttributes(b *model.LoadBalancer) []*elb.LoadBalancerAttribute {
+	return toAttributes[elb.LoadBalancerAttribute](balancerAttributes[b.Type], b.Attributes)
 }
 
 func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttributesInput) (*elb.ModifyLoadBalancerAttributesOutput, error) {
@@ -309,10 +285,8 @@ func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttribut
 		return nil, err
 	}
 	next := *b
-	for _, a := range in.Attributes {
-		if next.Attributes, err = set(balancerAttributes[b.Type], "Load balancer", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
-			return nil, err
-		}
+	if next.Attributes, err = setAttributes(balancerAttributes[b.Type], "Load balancer", b.Attributes, in.Attributes); err != nil {
+		return nil, err
 	}
 	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(&next)}, store.LoadBalancers.Put(c.Tx, &next)
 }
@@ -348,9 +322,6 @@ func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.Set
 	b, err := findBalancer(c, *in.LoadBalancerArn)
 	if err != nil {
 		return nil, err
-	}
-	if in.IpAddressType != nil && *in.IpAddressType != "ipv4" {
-		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
 	}
 	next := *b
 	if next.Subnets, err = nodes.subnetsOf(c, b, in.Subnets, in.SubnetMappings); err != nil {

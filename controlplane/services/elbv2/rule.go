@@ -72,7 +72,7 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 		return nil, apierr.New("InvalidConfigurationRequest", "Rules are supported for application load balancers only")
 	}
 	r := &model.ListenerRule{ID: childPrefix(l.ID, "listener-rule") + digits(), Owned: l.Owned, Listener: l.ID, Priority: int(*in.Priority)}
-	if err := free(c, l.ID, r.Priority); err != nil {
+	if err := checkPriority(c, r); err != nil {
 		return nil, err
 	}
 	if r.Conditions, err = conditionsOf(in.Conditions); err != nil {
@@ -81,7 +81,7 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 	if r.Actions, err = actionsOf(c, b, in.Actions); err != nil {
 		return nil, err
 	}
-	if r.Tags, err = withTags(nil, in); err != nil {
+	if r.Tags, err = newTags(in); err != nil {
 		return nil, err
 	}
 	n := 0
@@ -94,14 +94,14 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 	return &elb.CreateRuleOutput{Rules: []*elb.Rule{toRule(r)}}, store.ListenerRules.Put(c.Tx, r)
 }
 
-// free refuses a priority that another rule has, or that none can have.
-func free(c *action.Call, listener string, priority int) error {
-	if priority < 1 || priority > maxPriority {
-		return invalid("The priority '%d' must be between 1 and %d", priority, maxPriority)
+// checkPriority returns an error if a rule's priority is out of range, or if another rule of its listener has it.
+func checkPriority(c *action.Call, r *model.ListenerRule) error {
+	if r.Priority < 1 || r.Priority > maxPriority {
+		return invalid("The priority '%d' must be between 1 and %d", r.Priority, maxPriority)
 	}
-	for o := range store.ListenerRules.By(c, "listener", listener) {
-		if o.Priority == priority {
-			return apierr.New("PriorityInUse", "Priority '%d' is currently in use", priority)
+	for other := range store.ListenerRules.By(c, "listener", r.Listener) {
+		if other.ID != r.ID && other.Priority == r.Priority {
+			return apierr.New("PriorityInUse", "Priority '%d' is currently in use", r.Priority)
 		}
 	}
 	return nil
@@ -111,6 +111,7 @@ var (
 	patternForm = regexp.MustCompile(`^[a-zA-Z0-9_.$/~"'@:+&*?=,!()%{}\[\];|^<>#\\-]{1,128}$`)
 	headerForm  = regexp.MustCompile(`^[a-zA-Z0-9!#$%&'*+.^_|~-]{1,40}$`)
 	hostPattern = regexp.MustCompile(`^[a-zA-Z0-9*?.:_-]{1,128}$`)
+	valueForm   = regexp.MustCompile(`^[ -~]{1,128}$`)
 	methodForm  = regexp.MustCompile(`^[A-Z_-]{1,40}$`)
 )
 
@@ -146,7 +147,7 @@ func conditionsOf(in []*elb.RuleCondition) ([]model.RuleCondition, error) {
 func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 	r := model.RuleCondition{Field: ptr.Val(x.Field)}
 	plain := func(config []string, form *regexp.Regexp) error {
-		if r.Values = config; len(r.Values) == 0 {
+		if r.Values = config; len(r.Values) == 0 && r.Field != "http-header" {
 			r.Values = x.Values
 		}
 		for _, v := range r.Values {
@@ -168,13 +169,7 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 		if !headerForm.MatchString(r.Header) {
 			return r, invalid("The header name '%s' is not valid", apierr.Clip(r.Header))
 		}
-		r.Values = ptr.Val(x.HttpHeaderConfig).Values
-		for _, v := range r.Values {
-			if len(v) == 0 || len(v) > 128 || strings.ContainsFunc(v, func(c rune) bool { return c < ' ' || c > '~' }) {
-				return r, invalid("The condition value '%s' of field '%s' is not valid", apierr.Clip(v), r.Field)
-			}
-		}
-		return r, nil
+		return r, plain(ptr.Val(x.HttpHeaderConfig).Values, valueForm)
 	case "source-ip":
 		if err := plain(ptr.Val(x.SourceIpConfig).Values, regexp.MustCompile(`^[0-9a-fA-F.:/]+$`)); err != nil {
 			return r, err
@@ -188,7 +183,7 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 	case "query-string":
 		for _, p := range ptr.Val(x.QueryStringConfig).Values {
 			q := model.QueryPair{Key: ptr.Val(p.Key), Value: ptr.Val(p.Value)}
-			if q.Value == "" || len(q.Value) > 128 || len(q.Key) > 128 || strings.ContainsFunc(q.Key+q.Value, func(c rune) bool { return c < ' ' || c > '~' }) {
+			if !valueForm.MatchString(q.Value) || q.Key != "" && !valueForm.MatchString(q.Key) {
 				return r, invalid("The query string condition '%s' is not valid", apierr.Clip(q.Key+"="+q.Value))
 			}
 			r.Query = append(r.Query, q)
@@ -198,34 +193,33 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 	return r, invalid("Condition field '%s' must be one of '[path-pattern, host-header, http-header, http-request-method, query-string, source-ip]'", apierr.Clip(r.Field))
 }
 
-func toConditions(all []model.RuleCondition) []*elb.RuleCondition {
-	out := []*elb.RuleCondition{}
-	for _, r := range all {
-		x := &elb.RuleCondition{Field: &r.Field}
-		switch r.Field {
-		case "host-header":
-			x.Values, x.HostHeaderConfig = r.Values, &elb.HostHeaderConditionConfig{Values: r.Values}
-		case "path-pattern":
-			x.Values, x.PathPatternConfig = r.Values, &elb.PathPatternConditionConfig{Values: r.Values}
-		case "http-request-method":
-			x.HttpRequestMethodConfig = &elb.HttpRequestMethodConditionConfig{Values: r.Values}
-		case "http-header":
-			x.HttpHeaderConfig = &elb.HttpHeaderConditionConfig{HttpHeaderName: &r.Header, Values: r.Values}
-		case "source-ip":
-			x.SourceIpConfig = &elb.SourceIpConditionConfig{Values: r.Values}
-		case "query-string":
-			x.QueryStringConfig = &elb.QueryStringConditionConfig{}
-			for _, q := range r.Query {
-				x.QueryStringConfig.Values = append(x.QueryStringConfig.Values, &elb.QueryStringKeyValuePair{Key: ptr.NonZero(q.Key), Value: &q.Value})
-			}
+func toCondition(r model.RuleCondition) *elb.RuleCondition {
+	x := &elb.RuleCondition{Field: &r.Field}
+	switch r.Field {
+	case "host-header":
+		x.Values, x.HostHeaderConfig = r.Values, &elb.HostHeaderConditionConfig{Values: r.Values}
+	case "path-pattern":
+		x.Values, x.PathPatternConfig = r.Values, &elb.PathPatternConditionConfig{Values: r.Values}
+	case "http-request-method":
+		x.HttpRequestMethodConfig = &elb.HttpRequestMethodConditionConfig{Values: r.Values}
+	case "http-header":
+		x.HttpHeaderConfig = &elb.HttpHeaderConditionConfig{HttpHeaderName: &r.Header, Values: r.Values}
+	case "source-ip":
+		x.SourceIpConfig = &elb.SourceIpConditionConfig{Values: r.Values}
+	case "query-string":
+		x.QueryStringConfig = &elb.QueryStringConditionConfig{}
+		for _, q := range r.Query {
+			x.QueryStringConfig.Values = append(x.QueryStringConfig.Values, &elb.QueryStringKeyValuePair{Key: ptr.NonZero(q.Key), Value: &q.Value})
 		}
-		out = append(out, x)
 	}
-	return out
+	return x
 }
 
 func toRule(r *model.ListenerRule) *elb.Rule {
-	return &elb.Rule{RuleArn: &r.ID, Priority: new(strconv.Itoa(r.Priority)), Conditions: toConditions(r.Conditions), Actions: toActions(r.Actions), IsDefault: new(false)}
+	return &elb.Rule{
+		RuleArn: &r.ID, Priority: new(strconv.Itoa(r.Priority)), IsDefault: new(false),
+		Conditions: kit.Map(r.Conditions, toCondition), Actions: toActions(r.Actions),
+	}
 }
 
 // toDefault is the rule that a listener itself is.
@@ -233,21 +227,22 @@ func toDefault(l *model.Listener) *elb.Rule {
 	return &elb.Rule{RuleArn: new(defaultRule(l)), Priority: new(defaultOrder), Conditions: []*elb.RuleCondition{}, Actions: toActions(l.Actions), IsDefault: new(true)}
 }
 
-func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRulesOutput, error) {
-	out := &elb.DescribeRulesOutput{Rules: []*elb.Rule{}}
-	for _, id := range in.RuleArns {
-		if l := listenerOf(c, id); l != nil {
-			out.Rules = append(out.Rules, toDefault(l))
-			continue
-		}
-		r, err := findRule(c, id)
-		if err != nil {
-			return nil, err
-		}
-		out.Rules = append(out.Rules, toRule(r))
+// describeRule returns a rule by its ARN, which may be that of a default rule.
+func describeRule(c *action.Call, id string) (*elb.Rule, error) {
+	if l := listenerOf(c, id); l != nil {
+		return toDefault(l), nil
 	}
+	r, err := findRule(c, id)
+	if err != nil {
+		return nil, err
+	}
+	return toRule(r), nil
+}
+
+func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRulesOutput, error) {
 	if len(in.RuleArns) > 0 {
-		return out, nil
+		found, err := findAll(c, in.RuleArns, describeRule)
+		return &elb.DescribeRulesOutput{Rules: found}, err
 	}
 	if in.ListenerArn == nil {
 		return nil, invalid("You must specify either listener rule ARNs or a listener ARN")
@@ -262,15 +257,12 @@ func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRul
 		Name: "DescribeRules/" + l.ID, Rows: slices.Values(rules),
 		Key: func(r *model.ListenerRule) string { return strconv.Itoa(100_000 + r.Priority) }, // of equal length, to sort as text
 	})
-	for _, r := range found {
+	return &elb.DescribeRulesOutput{NextMarker: next, Rules: kit.Map(found, func(r *model.ListenerRule) *elb.Rule {
 		if r.Priority > maxPriority {
-			out.Rules = append(out.Rules, toDefault(l))
-		} else {
-			out.Rules = append(out.Rules, toRule(r))
+			return toDefault(l)
 		}
-	}
-	out.NextMarker = next
-	return out, err
+		return toRule(r)
+	})}, err
 }
 
 func modifyRule(c *action.Call, in *elb.ModifyRuleInput) (*elb.ModifyRuleOutput, error) {
@@ -310,22 +302,16 @@ func setRulePriorities(c *action.Call, in *elb.SetRulePrioritiesInput) (*elb.Set
 			return nil, err
 		}
 		next := *r
-		if next.Priority = int(ptr.Val(p.Priority)); next.Priority < 1 || next.Priority > maxPriority {
-			return nil, invalid("The priority '%d' must be between 1 and %d", next.Priority, maxPriority)
-		}
+		next.Priority = int(ptr.Val(p.Priority))
 		if err := store.ListenerRules.Put(c.Tx, &next); err != nil {
 			return nil, err
 		}
 		changed = append(changed, &next)
 	}
-	out := &elb.SetRulePrioritiesOutput{Rules: []*elb.Rule{}}
 	for _, r := range changed {
-		for o := range store.ListenerRules.By(c, "listener", r.Listener) {
-			if o.ID != r.ID && o.Priority == r.Priority {
-				return nil, apierr.New("PriorityInUse", "Priority '%d' is currently in use", r.Priority)
-			}
+		if err := checkPriority(c, r); err != nil {
+			return nil, err
 		}
-		out.Rules = append(out.Rules, toRule(r))
 	}
-	return out, nil
+	return &elb.SetRulePrioritiesOutput{Rules: kit.Map(changed, toRule)}, nil
 }

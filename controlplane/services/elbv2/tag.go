@@ -1,6 +1,8 @@
 package elbv2
 
 import (
+	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
@@ -20,99 +22,77 @@ func registerTags(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, spec("DescribeTags", "*", false), describeTags)
 }
 
-// withTags adds a request's tags. Unlike other services, ELB refuses a key that the request repeats.
-func withTags(have model.Tags, in wire.Tagging) (model.Tags, error) {
-	more, seen := in.RequestTags(), map[string]bool{}
-	for _, t := range more {
+// checkUniqueKeys returns an error if a request repeats a tag key. Other services accept that, but ELB does not.
+func checkUniqueKeys(in wire.Tagging) error {
+	seen := map[string]bool{}
+	for _, t := range in.RequestTags() {
 		key := ptr.Val(t.Key)
 		if seen[key] {
-			return nil, apierr.New("DuplicateTagKeys", "Tag keys must be unique, but the request has '%s' twice", apierr.Clip(key))
+			return apierr.New("DuplicateTagKeys", "Tag keys must be unique, but the request has '%s' twice", apierr.Clip(key))
 		}
 		seen[key] = true
 	}
-	return tagRule.Add(have, more)
+	return nil
+}
+
+// newTags returns the tags of the resource that a request creates.
+func newTags(in wire.Tagging) (model.Tags, error) {
+	tags, err := tagRule.Add(nil, in.RequestTags())
+	return tags, cmp.Or(checkUniqueKeys(in), err)
+}
+
+// taggable is a kit.Taggable of any kind of row.
+type taggable interface {
+	Change(c *action.Call, id string, in wire.Input) error
+	Get(c *action.Call, id string) (model.Tags, error)
+}
+
+func taggableOf[R any](table *store.Table[R], find func(*action.Call, string) (*R, error), tags func(*R) *model.Tags) taggable {
+	return kit.Taggable[R]{Rule: tagRule, Table: table, Find: find, Tags: tags}
+}
+
+// taggables are the kinds of resources, by the type in their ARNs.
+var taggables = map[string]taggable{
+	"loadbalancer":  taggableOf(store.LoadBalancers, findBalancer, func(b *model.LoadBalancer) *model.Tags { return &b.Tags }),
+	"targetgroup":   taggableOf(store.TargetGroups, findGroup, func(g *model.TargetGroup) *model.Tags { return &g.Tags }),
+	"listener":      taggableOf(store.Listeners, findListener, func(l *model.Listener) *model.Tags { return &l.Tags }),
+	"listener-rule": taggableOf(store.ListenerRules, findRule, func(r *model.ListenerRule) *model.Tags { return &r.Tags }),
+	"truststore":    taggableOf(store.TrustStores, findTrustStore, func(s *model.TrustStore) *model.Tags { return &s.Tags }),
+}
+
+func invalidARN(id string) error { return invalid("'%s' is not a valid resource ARN", apierr.Clip(id)) }
+
+func findTags(c *action.Call, id string) (model.Tags, error) {
+	if kind := taggables[typeOf(id)]; kind != nil {
+		return kind.Get(c, id)
+	}
+	return nil, invalidARN(id)
 }
 
 func tagsOf(c *action.Call, resource arn.ARN) model.Tags {
-	x, _ := taggedBy(c, resource.String())
-	return x.tags
+	tags, _ := findTags(c, resource.String())
+	return tags
 }
 
-// tagged is a resource with tags, and how to write it with others.
-type tagged struct {
-	tags model.Tags
-	put  func(*store.Tx, model.Tags) error
-}
-
-// taggedBy returns one of the caller's resources by its ARN.
-func taggedBy(c *action.Call, id string) (tagged, error) {
-	switch typeOf(id) {
-	case "loadbalancer":
-		b, err := findBalancer(c, id)
-		if err != nil {
-			return tagged{}, err
+func changeTags(c *action.Call, ids []string, in wire.Input) error {
+	for _, id := range ids {
+		kind := taggables[typeOf(id)]
+		if kind == nil {
+			return invalidARN(id)
 		}
-		next := *b
-		return tagged{b.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.LoadBalancers.Put(tx, &next) }}, nil
-	case "targetgroup":
-		g, err := findGroup(c, id)
-		if err != nil {
-			return tagged{}, err
+		if err := kind.Change(c, id, in); err != nil {
+			return err
 		}
-		next := *g
-		return tagged{g.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.TargetGroups.Put(tx, &next) }}, nil
-	case "listener":
-		l, err := findListener(c, id)
-		if err != nil {
-			return tagged{}, err
-		}
-		next := *l
-		return tagged{l.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.Listeners.Put(tx, &next) }}, nil
-	case "truststore":
-		s, err := findTrustStore(c, id)
-		if err != nil {
-			return tagged{}, err
-		}
-		return tagged{s.Tags, func(tx *store.Tx, t model.Tags) error { s.Tags = t; return store.TrustStores.Put(tx, s) }}, nil
-	case "listener-rule":
-		r, err := findRule(c, id)
-		if err != nil {
-			return tagged{}, err
-		}
-		next := *r
-		return tagged{r.Tags, func(tx *store.Tx, t model.Tags) error { next.Tags = t; return store.ListenerRules.Put(tx, &next) }}, nil
 	}
-	return tagged{}, invalid("'%s' is not a valid resource ARN", apierr.Clip(id))
+	return nil
 }
 
 func addTags(c *action.Call, in *elb.AddTagsInput) (*elb.AddTagsOutput, error) {
-	for _, id := range in.ResourceArns {
-		x, err := taggedBy(c, id)
-		if err != nil {
-			return nil, err
-		}
-		tags, err := withTags(x.tags, in)
-		if err != nil {
-			return nil, err
-		}
-		if err := x.put(c.Tx, tags); err != nil {
-			return nil, err
-		}
-	}
-	return nil, nil
+	return nil, cmp.Or(changeTags(c, in.ResourceArns, in), checkUniqueKeys(in))
 }
 
 func removeTags(c *action.Call, in *elb.RemoveTagsInput) (*elb.RemoveTagsOutput, error) {
-	for _, id := range in.ResourceArns {
-		x, err := taggedBy(c, id)
-		if err != nil {
-			return nil, err
-		}
-		if err := x.put(c.Tx, tagRule.Remove(x.tags, in.RemovedTagKeys())); err != nil {
-			return nil, err
-		}
-	}
-	return nil, nil
+	return nil, changeTags(c, in.ResourceArns, in)
 }
 
 func describeTags(c *action.Call, in *elb.DescribeTagsInput) (*elb.DescribeTagsOutput, error) {
@@ -121,11 +101,11 @@ func describeTags(c *action.Call, in *elb.DescribeTagsInput) (*elb.DescribeTagsO
 	}
 	out := &elb.DescribeTagsOutput{TagDescriptions: []*elb.TagDescription{}}
 	for _, id := range in.ResourceArns {
-		x, err := taggedBy(c, id)
+		have, err := findTags(c, id)
 		if err != nil {
 			return nil, err
 		}
-		tags := kit.TagList(x.tags, func(key, value *string) *elb.Tag { return &elb.Tag{Key: key, Value: value} })
+		tags := kit.TagList(have, func(key, value *string) *elb.Tag { return &elb.Tag{Key: key, Value: value} })
 		out.TagDescriptions = append(out.TagDescriptions, &elb.TagDescription{ResourceArn: &id, Tags: tags})
 	}
 	return out, nil

@@ -48,10 +48,7 @@ func registerTheTargets(c *action.Call, in *elb.RegisterTargetsInput) (*elb.Regi
 }
 
 func portOf(g *model.TargetGroup, t *elb.TargetDescription) int {
-	if t.Port != nil {
-		return int(*t.Port)
-	}
-	return g.Port
+	return int(ptr.Or(t.Port, int64(g.Port)))
 }
 
 func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription) error {

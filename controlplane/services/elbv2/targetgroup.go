@@ -1,6 +1,7 @@
 package elbv2
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -44,15 +45,20 @@ func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
 	return nil, notFound("TargetGroupNotFound", "One or more target groups")
 }
 
+func groupNamed(c *action.Call, name string) (*model.TargetGroup, error) {
+	if g := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, name)); g != nil {
+		return g, nil
+	}
+	return nil, notFound("TargetGroupNotFound", "One or more target groups")
+}
+
 func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.CreateTargetGroupOutput, error) {
 	if !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
 	g := &model.TargetGroup{Owned: c.Owner(), Name: *in.Name, Type: model.TargetInstance, Protocol: ptr.Val(in.Protocol), Version: ptr.Val(in.ProtocolVersion), Port: int(ptr.Val(in.Port)), VPC: ptr.Val(in.VpcId), Created: c.Now()}
-	if in.TargetType != nil {
-		g.Type = *in.TargetType
-	}
-	if err := checkGroup(c, g, in); err != nil {
+	ptr.Assign(&g.Type, in.TargetType)
+	if err := checkGroup(c, g); err != nil {
 		return nil, err
 	}
 	var err error
@@ -62,11 +68,11 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 	}); err != nil {
 		return nil, err
 	}
-	if g.Tags, err = withTags(nil, in); err != nil {
+	if g.Tags, err = newTags(in); err != nil {
 		return nil, err
 	}
-	if was := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, g.Name)); was != nil {
-		if same := *g; !sameGroup(&same, was) {
+	if was, _ := groupNamed(c, g.Name); was != nil {
+		if !sameGroup(g, was) {
 			return nil, apierr.New("DuplicateTargetGroupName", "A target group with the same name '%s' exists, but with different settings", g.Name)
 		}
 		return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, was)}}, nil
@@ -82,15 +88,13 @@ func sameGroup(a, b *model.TargetGroup) bool {
 	return a.Type == b.Type && a.Protocol == b.Protocol && a.Version == b.Version && a.Port == b.Port && a.VPC == b.VPC && a.Check == b.Check
 }
 
-func checkGroup(c *action.Call, g *model.TargetGroup, in *elb.CreateTargetGroupInput) error {
+func checkGroup(c *action.Call, g *model.TargetGroup) error {
 	if err := checkName("Target group", g.Name); err != nil {
 		return err
 	}
 	switch {
 	case g.Type != model.TargetInstance && g.Type != model.TargetIP:
 		return invalid("Target type '%s' is not supported. Use 'instance' or 'ip'", g.Type)
-	case ptr.Val(in.IpAddressType) == "ipv6":
-		return invalid("IP address type 'ipv6' is not supported")
 	case g.Protocol == "":
 		return invalid("A protocol must be specified")
 	case g.Port == 0:
@@ -137,26 +141,12 @@ func healthCheck(g *model.TargetGroup, h model.HealthCheck, in *elb.ModifyTarget
 			h.Path, h.Matcher = "", ""
 		}
 	}
-	if in.HealthCheckEnabled != nil {
-		h.Off = !*in.HealthCheckEnabled
-	}
-	for _, n := range []struct {
-		said        *int64
-		at          *int
-		least, most int64
-		what        string
-	}{
-		{in.HealthCheckIntervalSeconds, &h.Interval, 5, 300, "interval"}, {in.HealthCheckTimeoutSeconds, &h.Timeout, 2, 120, "timeout"},
-		{in.HealthyThresholdCount, &h.Healthy, 2, 10, "healthy threshold count"}, {in.UnhealthyThresholdCount, &h.Unhealthy, 2, 10, "unhealthy threshold count"},
-	} {
-		if n.said == nil {
-			continue
-		}
-		if *n.said < n.least || *n.said > n.most {
-			return h, invalid("Health check %s must be between '%d' and '%d'", n.what, n.least, n.most)
-		}
-		*n.at = int(*n.said)
-	}
+	h.Off = !ptr.Or(in.HealthCheckEnabled, !h.Off)
+	// The decoder has checked the ranges of these numbers.
+	h.Interval = int(ptr.Or(in.HealthCheckIntervalSeconds, int64(h.Interval)))
+	h.Timeout = int(ptr.Or(in.HealthCheckTimeoutSeconds, int64(h.Timeout)))
+	h.Healthy = int(ptr.Or(in.HealthyThresholdCount, int64(h.Healthy)))
+	h.Unhealthy = int(ptr.Or(in.UnhealthyThresholdCount, int64(h.Unhealthy)))
 	if in.HealthCheckIntervalSeconds != nil && in.HealthCheckTimeoutSeconds == nil && h.Timeout >= h.Interval {
 		h.Timeout = max(2, h.Interval-1)
 	}
@@ -216,23 +206,11 @@ func codesValid(codes string, most int) bool {
 }
 
 func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*elb.DescribeTargetGroupsOutput, error) {
-	out := &elb.DescribeTargetGroupsOutput{TargetGroups: []*elb.TargetGroup{}}
+	show := func(g *model.TargetGroup) *elb.TargetGroup { return toGroup(c, g) }
 	if len(in.TargetGroupArns) > 0 || len(in.Names) > 0 {
-		for _, id := range in.TargetGroupArns {
-			g, err := findGroup(c, id)
-			if err != nil {
-				return nil, err
-			}
-			out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
-		}
-		for _, name := range in.Names {
-			g := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, name))
-			if g == nil {
-				return nil, notFound("TargetGroupNotFound", "One or more target groups")
-			}
-			out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
-		}
-		return out, nil
+		byARN, errARN := findAll(c, in.TargetGroupArns, findGroup)
+		byName, errName := findAll(c, in.Names, groupNamed)
+		return &elb.DescribeTargetGroupsOutput{TargetGroups: kit.Map(append(byARN, byName...), show)}, cmp.Or(errARN, errName)
 	}
 	if in.LoadBalancerArn != nil {
 		if _, err := findBalancer(c, *in.LoadBalancerArn); err != nil {
@@ -245,11 +223,7 @@ func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*e
 			return g.Region == c.Region && (in.LoadBalancerArn == nil || balancing.BalancerOf(c, g.ID) == *in.LoadBalancerArn)
 		},
 	})
-	for _, g := range found {
-		out.TargetGroups = append(out.TargetGroups, toGroup(c, g))
-	}
-	out.NextMarker = next
-	return out, err
+	return &elb.DescribeTargetGroupsOutput{TargetGroups: kit.Map(found, show), NextMarker: next}, err
 }
 
 func toGroup(r store.Reader, g *model.TargetGroup) *elb.TargetGroup {
@@ -312,12 +286,8 @@ func describeTargetGroupAttributes(c *action.Call, in *elb.DescribeTargetGroupAt
 	return &elb.DescribeTargetGroupAttributesOutput{Attributes: toGroupAttributes(g)}, nil
 }
 
-func toGroupAttributes(g *model.TargetGroup) (out []*elb.TargetGroupAttribute) {
-	keys, value := all(groupAttributes(g), g.Attributes)
-	for _, k := range keys {
-		out = append(out, &elb.TargetGroupAttribute{Key: &k, Value: new(value[k])})
-	}
-	return out
+func toGroupAttributes(g *model.TargetGroup) []*elb.TargetGroupAttribute {
+	return toAttributes[elb.TargetGroupAttribute](groupAttributes(g), g.Attributes)
 }
 
 func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttributesInput) (*elb.ModifyTargetGroupAttributesOutput, error) {
@@ -326,10 +296,8 @@ func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttrib
 		return nil, err
 	}
 	next := *g
-	for _, a := range in.Attributes {
-		if next.Attributes, err = set(groupAttributes(g), "Target group", next.Attributes, ptr.Val(a.Key), ptr.Val(a.Value)); err != nil {
-			return nil, err
-		}
+	if next.Attributes, err = setAttributes(groupAttributes(g), "Target group", g.Attributes, in.Attributes); err != nil {
+		return nil, err
 	}
 	if next.Attributes[attrSticky] == "true" && next.Attributes[attrStickyType] == "app_cookie" && next.Attributes[attrStickyCookie] == "" {
 		return nil, invalid("A cookie name must be specified for application-based stickiness")

@@ -73,7 +73,7 @@ func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.C
 	if store.TrustStores.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxTrustStores {
 		return nil, apierr.New("TooManyTrustStores", "The account has %d trust stores, which is the most that it may have", maxTrustStores)
 	}
-	if s.Tags, err = withTags(nil, in); err != nil {
+	if s.Tags, err = newTags(in); err != nil {
 		return nil, err
 	}
 	if s.Certificates, err = b.read(c, *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key); err != nil {
@@ -119,11 +119,7 @@ func describeTrustStores(c *action.Call, in *elb.DescribeTrustStoresInput) (*elb
 			return named == nil || slices.Contains(named, s.ID) || slices.Contains(named, s.Name)
 		},
 	})
-	out := &elb.DescribeTrustStoresOutput{TrustStores: []*elb.TrustStore{}, NextMarker: next}
-	for _, s := range rows {
-		out.TrustStores = append(out.TrustStores, toTrustStore(s))
-	}
-	return out, err
+	return &elb.DescribeTrustStoresOutput{TrustStores: kit.Map(rows, toTrustStore), NextMarker: next}, err
 }
 
 func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociationsInput) (*elb.DescribeTrustStoreAssociationsOutput, error) {
@@ -134,11 +130,10 @@ func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociati
 	rows, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
 		Name: s.ID, Rows: store.Listeners.By(c, "trust_store", s.ID), Key: func(l *model.Listener) string { return l.ID },
 	})
-	out := &elb.DescribeTrustStoreAssociationsOutput{TrustStoreAssociations: []*elb.TrustStoreAssociation{}, NextMarker: next}
-	for _, l := range rows {
-		out.TrustStoreAssociations = append(out.TrustStoreAssociations, &elb.TrustStoreAssociation{ResourceArn: &l.ID})
-	}
-	return out, err
+	users := kit.Map(rows, func(l *model.Listener) *elb.TrustStoreAssociation {
+		return &elb.TrustStoreAssociation{ResourceArn: &l.ID}
+	})
+	return &elb.DescribeTrustStoreAssociationsOutput{TrustStoreAssociations: users, NextMarker: next}, err
 }
 
 func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.DeleteTrustStoreOutput, error) {

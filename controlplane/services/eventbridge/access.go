@@ -21,14 +21,6 @@ var unsetKeys = map[string]string{
 	"events:SystemMetadata/*":     "events are not forwarded between buses",
 }
 
-// tagsOf implements kit.Service.Tags.
-func tagsOf(c *action.Call, a arn.ARN) model.Tags {
-	if r, err := ruleByARN(c, a.String()); err == nil {
-		return r.Tags
-	}
-	return nil
-}
-
 // ruleResource returns what policies see of a rule's name or ARN.
 func ruleResource(c *action.Call, reference string) wire.Resource {
 	return wire.Resource{ARN: ruleARN(c, strings.TrimPrefix(reference, ruleARN(c, "")))}.With("events:creatorAccount", c.Account)
@@ -36,7 +28,6 @@ func ruleResource(c *action.Call, reference string) wire.Resource {
 
 // resources returns the resources of a request.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	one := func(reference *string) []wire.Resource { return []wire.Resource{ruleResource(c, *reference)} }
 	switch in := in.(type) {
 	case *events.PutRuleRequest:
 		return putRuleResources(c, in)
@@ -44,26 +35,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return putTargetsResources(c, in)
 	case *events.PutEventsRequest:
 		return putEventsResources(c, in)
-	case *events.DescribeRuleRequest:
-		return one(in.Name)
-	case *events.EnableRuleRequest:
-		return one(in.Name)
-	case *events.DisableRuleRequest:
-		return one(in.Name)
-	case *events.DeleteRuleRequest:
-		return one(in.Name)
-	case *events.RemoveTargetsRequest:
-		return one(in.Rule)
-	case *events.ListTargetsByRuleRequest:
-		return one(in.Rule)
-	case *events.TagResourceRequest:
-		return one(in.ResourceARN)
-	case *events.UntagResourceRequest:
-		return one(in.ResourceARN)
-	case *events.ListTagsForResourceRequest:
-		return one(in.ResourceARN)
 	}
-	return nil
+	return kit.Map(kit.Members(in, "Name", "Rule", "ResourceARN"), func(reference string) wire.Resource { return ruleResource(c, reference) })
 }
 
 // patternFields are the fields of an event pattern that have a condition key.

@@ -19,7 +19,7 @@ type API struct{ env *kit.Env }
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	return kit.Service{
-		API: events.Service, Register: (&API{env}).register, Tags: tagsOf, UnsetKeys: unsetKeys,
+		API: events.Service, Register: (&API{env}).register, Tags: taggable.Of, UnsetKeys: unsetKeys,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
 	}
 }
@@ -75,8 +75,7 @@ func rule(c *action.Call, name string, bus *string) (*model.EventRule, error) {
 	if r == nil {
 		return nil, notFound(name)
 	}
-	next := *r
-	return &next, nil
+	return new(*r), nil
 }
 
 var pager = kit.Pager{Max: 100, Invalid: "ValidationException", BadToken: "InvalidToken"}

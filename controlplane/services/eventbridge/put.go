@@ -17,9 +17,6 @@ const maxEvents = 256 << 10
 
 // putEvents takes events of the account's own. Each is taken or refused by itself.
 func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.PutEventsResponse, error) {
-	if in.EndpointId != nil {
-		return nil, invalid("There are no global endpoints here: leave EndpointId out.")
-	}
 	size := 0
 	for _, e := range in.Entries {
 		size += len(ptr.Val(e.Detail)) + len(ptr.Val(e.Source)) + len(ptr.Val(e.DetailType))
@@ -37,12 +34,8 @@ func (a *API) putEvents(c *action.Call, in *events.PutEventsRequest) (*events.Pu
 			out.Entries = append(out.Entries, &events.PutEventsResultEntry{ErrorCode: &code, ErrorMessage: &why})
 			continue
 		}
-		at := c.Now()
-		if e.Time != nil {
-			at = e.Time.UTC()
-		}
 		row := eventbus.New(c.Owner(), c.Now(), *e.Source, *e.DetailType, e.Resources, json.RawMessage(*e.Detail))
-		row.Time = at
+		row.Time = ptr.Or(e.Time, c.Now()).UTC()
 		if err := eventbus.Keep(c.Tx, row); err != nil {
 			return nil, err
 		}

@@ -121,14 +121,7 @@ func (a *API) listRules(c *action.Call, in *events.ListRulesRequest) (*events.Li
 	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, rules(c, "ListRules", func(r *model.EventRule) bool {
 		return strings.HasPrefix(r.Name, ptr.Val(in.NamePrefix))
 	}))
-	if err != nil {
-		return nil, err
-	}
-	out := &events.ListRulesResponse{Rules: []*events.Rule{}, NextToken: next}
-	for _, r := range found {
-		out.Rules = append(out.Rules, show(r))
-	}
-	return out, nil
+	return &events.ListRulesResponse{Rules: kit.Map(found, show), NextToken: next}, err
 }
 
 // setEnabled enables or disables a rule.

@@ -12,6 +12,11 @@ import (
 
 var tagRule = kit.TagRule{Invalid: "ValidationException"}
 
+var taggable = kit.Taggable[model.EventRule]{
+	Rule: tagRule, Table: store.EventRules, Find: ruleByARN,
+	Tags: func(row *model.EventRule) *model.Tags { return &row.Tags },
+}
+
 // ruleByARN returns the rule that an ARN names.
 func ruleByARN(c *action.Call, reference string) (*model.EventRule, error) {
 	name, ok := strings.CutPrefix(reference, ruleARN(c, ""))
@@ -22,30 +27,15 @@ func ruleByARN(c *action.Call, reference string) (*model.EventRule, error) {
 }
 
 func (a *API) tagResource(c *action.Call, in *events.TagResourceRequest) (*events.TagResourceResponse, error) {
-	r, err := ruleByARN(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	if r.Tags, err = tagRule.Add(r.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.EventRules.Put(c.Tx, r)
+	return nil, taggable.Change(c, *in.ResourceARN, in)
 }
 
 func (a *API) untagResource(c *action.Call, in *events.UntagResourceRequest) (*events.UntagResourceResponse, error) {
-	r, err := ruleByARN(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	r.Tags = tagRule.Remove(r.Tags, in.RemovedTagKeys())
-	return nil, store.EventRules.Put(c.Tx, r)
+	return nil, taggable.Change(c, *in.ResourceARN, in)
 }
 
 func (a *API) listTags(c *action.Call, in *events.ListTagsForResourceRequest) (*events.ListTagsForResourceResponse, error) {
-	r, err := ruleByARN(c, *in.ResourceARN)
-	if err != nil {
-		return nil, err
-	}
-	tags := kit.TagList(r.Tags, func(key, value *string) *events.Tag { return &events.Tag{Key: key, Value: value} })
-	return &events.ListTagsForResourceResponse{Tags: tags}, nil
+	tags, err := taggable.Get(c, *in.ResourceARN)
+	list := kit.TagList(tags, func(key, value *string) *events.Tag { return &events.Tag{Key: key, Value: value} })
+	return &events.ListTagsForResourceResponse{Tags: list}, err
 }

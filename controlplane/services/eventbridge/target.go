@@ -1,6 +1,7 @@
 package eventbridge
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -60,22 +61,12 @@ func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, err
 	if err := a.env.CheckTarget(c.Account, out.ARN); err != nil {
 		return nil, invalid("Provided Arn %s is not valid: %s.", apierr.Clip(out.ARN), err.Error())
 	}
-	if in.KinesisParameters != nil || in.RunCommandParameters != nil || in.EcsParameters != nil || in.BatchParameters != nil || in.SqsParameters != nil || in.RedshiftDataParameters != nil || in.SageMakerPipelineParameters != nil || in.AppSyncParameters != nil || in.DeadLetterConfig != nil {
-		return nil, invalid("The target %s has parameters of a service that is not here.", out.ID)
-	}
 	if h := in.HttpParameters; h != nil {
-		if len(h.PathParameterValues) > 0 {
-			return nil, invalid("PathParameterValues are not supported: write them into the URL.")
-		}
 		out.Headers, out.Query = h.HeaderParameters, h.QueryStringParameters
 	}
 	if p := in.RetryPolicy; p != nil {
-		if p.MaximumRetryAttempts != nil {
-			out.Retries = int(*p.MaximumRetryAttempts)
-		}
-		if p.MaximumEventAgeInSeconds != nil {
-			out.MaxAge = time.Duration(*p.MaximumEventAgeInSeconds) * time.Second
-		}
+		out.Retries = int(ptr.Or(p.MaximumRetryAttempts, usualRetries))
+		out.MaxAge = cmp.Or(time.Duration(ptr.Val(p.MaximumEventAgeInSeconds))*time.Second, usualAge)
 	}
 	return out, input(in, out)
 }
@@ -129,7 +120,7 @@ func (a *API) removeTargets(c *action.Call, in *events.RemoveTargetsRequest) (*e
 	return out, store.EventRules.Put(c.Tx, r)
 }
 
-func showTarget(t *model.EventTarget) *events.Target {
+func showTarget(t model.EventTarget) *events.Target {
 	out := &events.Target{Id: &t.ID, Arn: &t.ARN, RoleArn: ptr.NonZero(t.Role), Input: ptr.NonZero(t.Input), InputPath: ptr.NonZero(t.InputPath)}
 	if t.Template != "" {
 		out.InputTransformer = &events.InputTransformer{InputTemplate: &t.Template, InputPathsMap: t.Paths}
@@ -153,14 +144,7 @@ func (a *API) listTargetsByRule(c *action.Call, in *events.ListTargetsByRuleRequ
 	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[model.EventTarget]{
 		Name: "ListTargetsByRule " + r.Name, Rows: slices.Values(all), Key: func(t model.EventTarget) string { return t.ID },
 	})
-	if err != nil {
-		return nil, err
-	}
-	out := &events.ListTargetsByRuleResponse{Targets: []*events.Target{}, NextToken: next}
-	for _, t := range found {
-		out.Targets = append(out.Targets, showTarget(&t))
-	}
-	return out, nil
+	return &events.ListTargetsByRuleResponse{Targets: kit.Map(found, showTarget), NextToken: next}, err
 }
 
 func (a *API) listRuleNamesByTarget(c *action.Call, in *events.ListRuleNamesByTargetRequest) (*events.ListRuleNamesByTargetResponse, error) {
@@ -170,12 +154,6 @@ func (a *API) listRuleNamesByTarget(c *action.Call, in *events.ListRuleNamesByTa
 	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, rules(c, "ListRuleNamesByTarget "+*in.TargetArn, func(r *model.EventRule) bool {
 		return slices.ContainsFunc(r.All(), func(t model.EventTarget) bool { return t.ARN == *in.TargetArn })
 	}))
-	if err != nil {
-		return nil, err
-	}
-	out := &events.ListRuleNamesByTargetResponse{RuleNames: []string{}, NextToken: next}
-	for _, r := range found {
-		out.RuleNames = append(out.RuleNames, r.Name)
-	}
-	return out, nil
+	names := kit.Map(found, func(r *model.EventRule) string { return r.Name })
+	return &events.ListRuleNamesByTargetResponse{RuleNames: names, NextToken: next}, err
 }

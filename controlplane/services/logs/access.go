@@ -1,8 +1,6 @@
 package logs
 
 import (
-	"cmp"
-	"reflect"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -13,28 +11,22 @@ import (
 	"github.com/micacloud/mica/internal/arn"
 )
 
-// resources returns the group or stream of a request, and the role or key that it names. As at AWS, a group is
+// resources returns the group or stream of a request, and the role that it names. As at AWS, a group is
 // authorized as its stream with an empty name, which the usual ARN in policies, ending in :*, matches.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	member := func(name string) string {
-		if f := reflect.ValueOf(in).Elem().FieldByName(name); f.IsValid() && !f.IsNil() {
-			return f.Elem().String()
-		}
-		return ""
-	}
-	name := nameIn(c, cmp.Or(member("LogGroupName"), member("LogGroupIdentifier"), member("ResourceArn")))
+	name := nameIn(c, kit.Member(in, "LogGroupName", "LogGroupIdentifier", "ResourceArn"))
 	group := c.ARN("logs", "log-group:"+name)
-	if member("ResourceArn") != "" {
+	if kit.Member(in, "ResourceArn") != "" {
 		return []wire.Resource{{ARN: group}}
 	}
-	out := []wire.Resource{{ARN: group + ":log-stream:" + member("LogStreamName")}}
+	out := []wire.Resource{{ARN: group + ":log-stream:" + kit.Member(in, "LogStreamName")}}
 	if create, ok := in.(*logs.CreateLogGroupRequest); ok && len(create.Tags) > 0 {
 		out = append(out, wire.Resource{ARN: group, Action: "logs:TagResource"})
 	}
-	if role := member("RoleArn"); role != "" {
+	if role := kit.Member(in, "RoleArn"); role != "" {
 		out = append(out, kit.PassRole(role, "logs.amazonaws.com", group))
 	}
-	return append(out, kit.UseKey(c, member("KmsKeyId"), "logs", "DescribeKey")...)
+	return out
 }
 
 // tagsOf implements kit.Service.Tags. A stream has the tags of its group.

@@ -30,8 +30,6 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 	switch {
 	case err != nil:
 		return nil, err
-	case len(in.LogEvents) > maxEvents:
-		return nil, invalid("A request has %d log events at most.", maxEvents)
 	case !slices.IsSortedFunc(in.LogEvents, func(a, b *logs.InputLogEvent) int { return cmp.Compare(*a.Timestamp, *b.Timestamp) }):
 		return nil, invalid("Log events in a single PutLogEvents request must be in chronological order.")
 	}

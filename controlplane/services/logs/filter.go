@@ -119,10 +119,7 @@ func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest
 }
 
 func toMetricFilter(g *model.LogGroup, f model.MetricFilter) *logs.MetricFilter {
-	t := &logs.MetricTransformation{MetricName: &f.Metric.Name, MetricNamespace: &f.Metric.Namespace, MetricValue: &f.Value}
-	if f.Unit != "" {
-		t.Unit = &f.Unit
-	}
+	t := &logs.MetricTransformation{MetricName: &f.Metric.Name, MetricNamespace: &f.Metric.Namespace, MetricValue: &f.Value, Unit: ptr.NonZero(f.Unit)}
 	if f.HasDefault {
 		t.DefaultValue = &f.Default
 	}
@@ -139,9 +136,6 @@ func testMetricFilter(_ *action.Call, in *logs.TestMetricFilterRequest) (*logs.T
 	p, err := parsePattern(*in.FilterPattern)
 	if err != nil {
 		return nil, invalid("Invalid filter pattern: %s.", err)
-	}
-	if len(in.LogEventMessages) > 50 {
-		return nil, invalid("A test has 50 messages at most.")
 	}
 	out := &logs.TestMetricFilterResponse{Matches: []*logs.MetricFilterMatchRecord{}}
 	for n, message := range in.LogEventMessages {

@@ -54,8 +54,6 @@ func createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs.CreateLo
 		return nil, invalid("The name of a log group has up to 512 letters, digits and characters of - . _ / #.")
 	case g != nil:
 		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log group already exists")
-	case ptr.Val(in.KmsKeyId) != "", cmp.Or(ptr.Val(in.LogGroupClass), "STANDARD") != "STANDARD":
-		return nil, invalid("Log groups are of the class STANDARD here, and are not encrypted: leave out logGroupClass and kmsKeyId.")
 	case store.LogGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceededException", "The account has %d log groups, which is the most that it may have.", maxGroups)
 	}
@@ -66,13 +64,14 @@ func createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs.CreateLo
 	return nil, store.LogGroups.Put(c.Tx, &model.LogGroup{ID: rand.Text(), Owned: c.Owner(), Name: *in.LogGroupName, Created: c.Now(), Tags: tags})
 }
 
-func changeGroup(c *action.Call, name *string, change func(*model.LogGroup)) error {
+// setRetention sets for how many days a group keeps its events. Zero means forever.
+func setRetention(c *action.Call, name *string, days int) error {
 	g, err := groupNamed(c, name)
 	if err != nil {
 		return err
 	}
 	next := *g
-	change(&next)
+	next.Days = days
 	return store.LogGroups.Put(c.Tx, &next)
 }
 
@@ -80,35 +79,30 @@ func putRetention(c *action.Call, in *logs.PutRetentionPolicyRequest) (*logs.Put
 	if !slices.Contains(retentions, *in.RetentionInDays) {
 		return nil, invalid("Invalid retention value. Valid values are: %v", retentions)
 	}
-	return nil, changeGroup(c, in.LogGroupName, func(g *model.LogGroup) { g.Days = int(*in.RetentionInDays) })
+	return nil, setRetention(c, in.LogGroupName, int(*in.RetentionInDays))
 }
 
 func deleteRetention(c *action.Call, in *logs.DeleteRetentionPolicyRequest) (*logs.DeleteRetentionPolicyResult, error) {
-	return nil, changeGroup(c, in.LogGroupName, func(g *model.LogGroup) { g.Days = 0 })
+	return nil, setRetention(c, in.LogGroupName, 0)
+}
+
+var taggable = kit.Taggable[model.LogGroup]{
+	Rule: tagRule, Table: store.LogGroups,
+	Find: func(c *action.Call, reference string) (*model.LogGroup, error) { return groupNamed(c, &reference) },
+	Tags: func(row *model.LogGroup) *model.Tags { return &row.Tags },
 }
 
 func tag(c *action.Call, in *logs.TagResourceRequest) (*logs.TagResourceResult, error) {
-	g, err := groupNamed(c, in.ResourceArn)
-	if err != nil {
-		return nil, err
-	}
-	next := *g
-	if next.Tags, err = tagRule.Add(g.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return nil, store.LogGroups.Put(c.Tx, &next)
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func untag(c *action.Call, in *logs.UntagResourceRequest) (*logs.UntagResourceResult, error) {
-	return nil, changeGroup(c, in.ResourceArn, func(g *model.LogGroup) { g.Tags = tagRule.Remove(g.Tags, in.RemovedTagKeys()) })
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func listTags(c *action.Call, in *logs.ListTagsForResourceRequest) (*logs.ListTagsForResourceResponse, error) {
-	g, err := groupNamed(c, in.ResourceArn)
-	if err != nil {
-		return nil, err
-	}
-	return &logs.ListTagsForResourceResponse{Tags: g.Tags.Clone()}, nil
+	tags, err := taggable.Get(c, *in.ResourceArn)
+	return &logs.ListTagsForResourceResponse{Tags: tags.Clone()}, err
 }
 
 // streamsOf returns those of a group whose names begin with a text, by name.
@@ -146,9 +140,7 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 		x := &logs.LogGroup{
 			LogGroupName: &g.Name, CreationTime: new(g.Created.UnixMilli()), Arn: new(g.ARN() + ":*"), LogGroupArn: new(g.ARN()),
 			LogGroupClass: new("STANDARD"), MetricFilterCount: new(int64(len(g.Filters))), StoredBytes: new(int64),
-		}
-		if g.Days > 0 {
-			x.RetentionInDays = new(int64(g.Days))
+			RetentionInDays: ptr.NonZero(int64(g.Days)),
 		}
 		extents, err := a.events.Extents(c, g.ID)
 		if err != nil {

@@ -3,6 +3,7 @@
 package rbin
 
 import (
+	"cmp"
 	"crypto/rand"
 	"net/http"
 	"slices"
@@ -16,13 +17,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: rbin.Service, Register: register, Tags: tagsOf}
+	return kit.Service{API: rbin.Service, Register: register, Tags: taggable.Of}
 }
 
 func register(r *kit.Registry) {
@@ -43,12 +43,9 @@ func register(r *kit.Registry) {
 }
 
 const (
-	maxRules        = 250 // of an account in a region
-	maxDays         = 365
-	maxResourceTags = 50
-	minUnlock       = 7 // days
-	maxUnlock       = 30
-	idLength        = 11
+	maxRules = 250 // of an account in a region
+	maxDays  = 365
+	idLength = 11
 )
 
 var (
@@ -58,7 +55,6 @@ var (
 
 // resources says which rule a request is about. Creating one with tags also needs the permission to add tags.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	var named string
 	switch in := in.(type) {
 	case *rbin.CreateRuleRequest:
 		rule := wire.Resource{ARN: ruleARN(c, "*")}.With("rbin:Request/ResourceType", *in.ResourceType)
@@ -68,30 +64,18 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return []wire.Resource{rule, wire.Resource{ARN: rule.ARN, Action: "rbin:TagResource"}.With("rbin:Attribute/ResourceType", *in.ResourceType)}
 	case *rbin.ListRulesRequest:
 		return []wire.Resource{wire.Resource{ARN: "*"}.With("rbin:Request/ResourceType", *in.ResourceType)}
-	case *rbin.GetRuleRequest:
-		named = *in.Identifier
-	case *rbin.UpdateRuleRequest:
-		named = *in.Identifier
-	case *rbin.DeleteRuleRequest:
-		named = *in.Identifier
-	case *rbin.LockRuleRequest:
-		named = *in.Identifier
-	case *rbin.UnlockRuleRequest:
-		named = *in.Identifier
-	case *rbin.TagResourceRequest:
-		named = idOf(c, *in.ResourceArn)
-	case *rbin.UntagResourceRequest:
-		named = idOf(c, *in.ResourceArn)
-	case *rbin.ListTagsForResourceRequest:
-		named = idOf(c, *in.ResourceArn)
 	}
+	named := cmp.Or(kit.Member(in, "Identifier"), idOf(c, kit.Member(in, "ResourceArn")))
 	x, _ := find(c, named)
 	return []wire.Resource{wire.Resource{ARN: ruleARN(c, named)}.With("rbin:Attribute/ResourceType", ptr.Val(x).ResourceType)}
 }
 
-func tagsOf(c *action.Call, rule arn.ARN) model.Tags {
-	x, _ := find(c, idOf(c, rule.String()))
-	return ptr.Val(x).Tags
+var taggable = kit.Taggable[model.RetentionRule]{
+	Rule: tagRule, Table: store.RetentionRules,
+	Find: func(c *action.Call, reference string) (*model.RetentionRule, error) {
+		return find(c, idOf(c, reference))
+	},
+	Tags: func(row *model.RetentionRule) *model.Tags { return &row.Tags },
 }
 
 func ruleARN(c *action.Call, id string) string { return c.ARN("rbin", "rule/"+id) }
@@ -127,12 +111,16 @@ func lockState(x *model.RetentionRule, now time.Time) (state string, ends *time.
 	return rbin.LockStateUnlocked, nil
 }
 
-// changeable refuses to change what is locked.
-func changeable(x *model.RetentionRule, now time.Time) error {
-	if state, _ := lockState(x, now); state != "" && state != rbin.LockStateUnlocked {
-		return conflict("The retention rule '%s' is locked: unlock it, and wait for %d days.", x.ID, x.UnlockDays)
+// findUnlocked returns a rule that may be changed or deleted.
+func findUnlocked(c *action.Call, id string) (*model.RetentionRule, error) {
+	x, err := find(c, id)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	if state, _ := lockState(x, c.Now()); state != "" && state != rbin.LockStateUnlocked {
+		return nil, conflict("The retention rule '%s' is locked: unlock it, and wait for %d days.", x.ID, x.UnlockDays)
+	}
+	return x, nil
 }
 
 func daysOf(p *rbin.RetentionPeriod) (int, error) {
@@ -143,23 +131,16 @@ func daysOf(p *rbin.RetentionPeriod) (int, error) {
 	return int(days), nil
 }
 
-func pairs(of []*rbin.ResourceTag) ([]model.TagPair, error) {
-	if len(of) > maxResourceTags {
-		return nil, invalid("The rule has %d resource tags. It can have %d.", len(of), maxResourceTags)
-	}
-	var out []model.TagPair
-	for _, t := range of {
-		out = append(out, model.TagPair{Key: ptr.Val(t.ResourceTagKey), Value: ptr.Val(t.ResourceTagValue), AnyValue: t.ResourceTagValue == nil})
-	}
-	return out, nil
+func toPair(t *rbin.ResourceTag) model.TagPair {
+	return model.TagPair{Key: ptr.Val(t.ResourceTagKey), Value: ptr.Val(t.ResourceTagValue), AnyValue: t.ResourceTagValue == nil}
 }
 
-func unlockDays(l *rbin.LockConfiguration) (int, error) {
-	days := ptr.Val(l.UnlockDelay.UnlockDelayValue)
-	if days < minUnlock || days > maxUnlock {
-		return 0, invalid("An unlock delay of %d days is not between %d and %d.", days, minUnlock, maxUnlock)
+// unlockDays returns the delay of a rule's new lock. The decoder has checked its range.
+func unlockDays(x *model.RetentionRule, l *rbin.LockConfiguration) (int, error) {
+	if len(x.Of) > 0 {
+		return 0, invalid("A rule with resource tags cannot be locked.")
 	}
-	return int(days), nil
+	return int(*l.UnlockDelay.UnlockDelayValue), nil
 }
 
 // newID is random, and of the form that Recycle Bin's have.
@@ -182,18 +163,13 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 	if x.Days, err = daysOf(in.RetentionPeriod); err != nil {
 		return nil, err
 	}
-	if x.Of, err = pairs(in.ResourceTags); err != nil {
-		return nil, err
-	}
+	x.Of = kit.Map(in.ResourceTags, toPair)
 	if x.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
 	if in.LockConfiguration != nil {
-		if x.UnlockDays, err = unlockDays(in.LockConfiguration); err != nil {
+		if x.UnlockDays, err = unlockDays(x, in.LockConfiguration); err != nil {
 			return nil, err
-		}
-		if len(x.Of) > 0 {
-			return nil, invalid("A rule with resource tags cannot be locked.")
 		}
 	}
 	if n := store.RetentionRules.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxRules {
@@ -239,10 +215,7 @@ func getRule(c *action.Call, in *rbin.GetRuleRequest) (*rbin.GetRuleResponse, er
 }
 
 func listRules(c *action.Call, in *rbin.ListRulesRequest) (*rbin.ListRulesResponse, error) {
-	of, err := pairs(in.ResourceTags)
-	if err != nil {
-		return nil, err
-	}
+	of := kit.Map(in.ResourceTags, toPair)
 	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[*model.RetentionRule]{
 		Name: "ListRules", Rows: store.RetentionRules.By(c, "owner", store.Key(c.Account, c.Region)),
 		Key: func(x *model.RetentionRule) string { return x.ID },
@@ -268,11 +241,8 @@ func selectsBy(x *model.RetentionRule, p model.TagPair) bool {
 }
 
 func updateRule(c *action.Call, in *rbin.UpdateRuleRequest) (*rbin.UpdateRuleResponse, error) {
-	x, err := find(c, *in.Identifier)
+	x, err := findUnlocked(c, *in.Identifier)
 	if err != nil {
-		return nil, err
-	}
-	if err := changeable(x, c.Now()); err != nil {
 		return nil, err
 	}
 	next := *x
@@ -286,9 +256,7 @@ func updateRule(c *action.Call, in *rbin.UpdateRuleRequest) (*rbin.UpdateRuleRes
 		}
 	}
 	if in.ResourceTags != nil {
-		if next.Of, err = pairs(in.ResourceTags); err != nil {
-			return nil, err
-		}
+		next.Of = kit.Map(in.ResourceTags, toPair)
 	}
 	s := show(c, &next)
 	return &rbin.UpdateRuleResponse{
@@ -298,11 +266,8 @@ func updateRule(c *action.Call, in *rbin.UpdateRuleRequest) (*rbin.UpdateRuleRes
 }
 
 func deleteRule(c *action.Call, in *rbin.DeleteRuleRequest) (*rbin.DeleteRuleResponse, error) {
-	x, err := find(c, *in.Identifier)
+	x, err := findUnlocked(c, *in.Identifier)
 	if err != nil {
-		return nil, err
-	}
-	if err := changeable(x, c.Now()); err != nil {
 		return nil, err
 	}
 	return &rbin.DeleteRuleResponse{}, store.RetentionRules.Delete(c.Tx, x.ID)
@@ -313,11 +278,8 @@ func lockRule(c *action.Call, in *rbin.LockRuleRequest) (*rbin.LockRuleResponse,
 	if err != nil {
 		return nil, err
 	}
-	if len(x.Of) > 0 {
-		return nil, invalid("A rule with resource tags cannot be locked.")
-	}
 	next := *x
-	if next.UnlockDays, err = unlockDays(in.LockConfiguration); err != nil {
+	if next.UnlockDays, err = unlockDays(x, in.LockConfiguration); err != nil {
 		return nil, err
 	}
 	// Locking again cancels a pending unlock. The delay must stay, or it could be used to unlock the rule sooner.
@@ -356,31 +318,14 @@ func toTags(tags model.Tags) []*rbin.Tag {
 }
 
 func tagResource(c *action.Call, in *rbin.TagResourceRequest) (*rbin.TagResourceResponse, error) {
-	x, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	next := *x
-	if next.Tags, err = tagRule.Add(x.Tags, in.RequestTags()); err != nil {
-		return nil, err
-	}
-	return &rbin.TagResourceResponse{}, store.RetentionRules.Put(c.Tx, &next)
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func untagResource(c *action.Call, in *rbin.UntagResourceRequest) (*rbin.UntagResourceResponse, error) {
-	x, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	next := *x
-	next.Tags = tagRule.Remove(x.Tags, in.RemovedTagKeys())
-	return &rbin.UntagResourceResponse{}, store.RetentionRules.Put(c.Tx, &next)
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func listTags(c *action.Call, in *rbin.ListTagsForResourceRequest) (*rbin.ListTagsForResourceResponse, error) {
-	x, err := find(c, idOf(c, *in.ResourceArn))
-	if err != nil {
-		return nil, err
-	}
-	return &rbin.ListTagsForResourceResponse{Tags: toTags(x.Tags)}, nil
+	tags, err := taggable.Get(c, *in.ResourceArn)
+	return &rbin.ListTagsForResourceResponse{Tags: toTags(tags)}, err
 }

@@ -13,10 +13,7 @@ import (
 var pager = kit.Pager{Max: 100, Invalid: "IllegalArgumentException", BadToken: "InvalidPaginationTokenException"}
 
 func (a *API) listServices(c *action.Call, in *servicequotas.ListServicesRequest) (*servicequotas.ListServicesResponse, error) {
-	var codes []string
-	for i := range a.limits.All {
-		codes = append(codes, a.limits.All[i].Service())
-	}
+	codes := kit.Map(a.limits.All, func(q quota.Quota) string { return q.Service() })
 	slices.Sort(codes)
 	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[string]{
 		Name: "ListServices", Rows: slices.Values(slices.Compact(codes)), Key: func(code string) string { return code },
@@ -45,11 +42,7 @@ func (a *API) list(c *action.Call, l listing) ([]*servicequotas.ServiceQuota, *s
 	rows, next, err := kit.Page(c, pager, l.size, l.token, kit.Listing[*quota.Quota]{
 		Name: l.name + " " + l.service, Rows: slices.Values(of), Key: (*quota.Quota).Code, Match: l.match,
 	})
-	out := []*servicequotas.ServiceQuota{}
-	for _, q := range rows {
-		out = append(out, show(c, q, l.limit(q)))
-	}
-	return out, next, err
+	return kit.Map(rows, func(q *quota.Quota) *servicequotas.ServiceQuota { return show(c, q, l.limit(q)) }), next, err
 }
 
 // applied is what a quota is for the caller.
@@ -70,12 +63,7 @@ func (a *API) listDefaults(c *action.Call, in *servicequotas.ListAWSDefaultServi
 	return &servicequotas.ListAWSDefaultServiceQuotasResponse{Quotas: rows, NextToken: next}, err
 }
 
-var errNoContext = invalid("There are no quotas of single resources here: leave ContextId out.")
-
 func (a *API) getServiceQuota(c *action.Call, in *servicequotas.GetServiceQuotaRequest) (*servicequotas.GetServiceQuotaResponse, error) {
-	if in.ContextId != nil {
-		return nil, errNoContext
-	}
 	q, err := a.find(*in.ServiceCode, *in.QuotaCode)
 	if err != nil {
 		return nil, err

@@ -16,9 +16,6 @@ import (
 
 // requestIncrease writes down what an account asks for, until the operator answers.
 func (a *API) requestIncrease(c *action.Call, in *servicequotas.RequestServiceQuotaIncreaseRequest) (*servicequotas.RequestServiceQuotaIncreaseResponse, error) {
-	if in.ContextId != nil {
-		return nil, errNoContext
-	}
 	q, err := a.find(*in.ServiceCode, *in.QuotaCode)
 	if err != nil {
 		return nil, err
@@ -78,11 +75,7 @@ func (a *API) requests(c *action.Call, h history) ([]*servicequotas.RequestedSer
 				ptr.Val(h.level) != servicequotas.AppliedLevelEnumRESOURCE
 		},
 	})
-	out := []*servicequotas.RequestedServiceQuotaChange{}
-	for _, r := range rows {
-		out = append(out, a.showRequest(c, r))
-	}
-	return out, next, err
+	return kit.Map(rows, func(r *model.QuotaRequest) *servicequotas.RequestedServiceQuotaChange { return a.showRequest(c, r) }), next, err
 }
 
 func (a *API) listRequested(c *action.Call, in *servicequotas.ListRequestedServiceQuotaChangeHistoryRequest) (*servicequotas.ListRequestedServiceQuotaChangeHistoryResponse, error) {

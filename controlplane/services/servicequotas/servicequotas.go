@@ -55,23 +55,15 @@ func (a *API) register(r *kit.Registry) {
 }
 
 // resources says which quota a request is about.
-func (a *API) resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	var q *quota.Quota // the handler reports one that does not exist
-	switch in := in.(type) {
-	case *servicequotas.GetServiceQuotaRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.RequestServiceQuotaIncreaseRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.TagResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
-	case *servicequotas.UntagResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
-	case *servicequotas.ListTagsForResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
+func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resource {
+	if name == "GetAWSDefaultServiceQuota" || name == "ListServiceQuotas" {
+		return nil // they have a QuotaCode, but AWS authorizes them on all resources
 	}
-	if q == nil {
+	q, _ := a.find(kit.Member(in, "ServiceCode"), kit.Member(in, "QuotaCode"))
+	if tagged := kit.Member(in, "ResourceARN"); tagged != "" {
+		q, _ = a.byARN(c, tagged)
+	}
+	if q == nil { // the handler reports a quota that does not exist
 		return nil
 	}
 	return []wire.Resource{wire.Resource{ARN: quotaARN(c, q)}.With("servicequotas:service", q.Service())}
@@ -127,9 +119,8 @@ func quotaARN(c *action.Call, q *quota.Quota) string {
 
 // show is a quota with a limit, as the service answers.
 func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
-	out := &servicequotas.ServiceQuota{
+	return &servicequotas.ServiceQuota{
 		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
 		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
-	return out
 }

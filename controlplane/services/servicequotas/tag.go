@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 var tagRule = kit.TagRule{Invalid: "IllegalArgumentException", TooMany: "TooManyTagsException"}
@@ -25,10 +26,7 @@ func (a *API) byARN(c *action.Call, resource string) (*quota.Quota, error) {
 }
 
 func tagsOf(c *action.Call, q *quota.Quota) model.Tags {
-	if row := quota.Row(c, c.Account, c.Region, q); row != nil {
-		return row.Tags
-	}
-	return nil
+	return ptr.Val(quota.Row(c, c.Account, c.Region, q)).Tags
 }
 
 func (a *API) resourceTags(c *action.Call, resource arn.ARN) model.Tags {

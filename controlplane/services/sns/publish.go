@@ -41,14 +41,12 @@ func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error)
 		size += len(name) + len(ptr.Val(a.DataType)) + len(ptr.Val(a.StringValue)) + len(a.BinaryValue)
 	}
 	switch {
-	case m.TopicARN == "" || in.PhoneNumber != nil:
+	case m.TopicARN == "":
 		return nil, invalid("TopicArn is needed. Messages go to topics, not to phones.")
 	case m.Message == "" || size > maxMessage:
 		return nil, invalid("A message has 1 to %d bytes, with its attributes.", maxMessage)
 	case utf8.RuneCountInString(m.Subject) > 100 || strings.ContainsFunc(m.Subject, unicode.IsControl):
 		return nil, invalid("Subject is one line of up to 100 characters.")
-	case cmp.Or(in.MessageGroupId, in.MessageDeduplicationId) != nil:
-		return nil, invalid("MessageGroupId and MessageDeduplicationId are for FIFO topics, which are not supported.")
 	}
 	var texts map[string]string
 	if in.MessageStructure != nil {

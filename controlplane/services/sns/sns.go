@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -21,7 +20,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -39,7 +37,7 @@ var (
 func New(env *kit.Env) kit.Service {
 	addAlarmActions(env.Alarms)
 	return kit.Service{
-		API: sns.Service, Register: api{env}.register, Tags: tagsOf,
+		API: sns.Service, Register: api{env}.register, Tags: taggable.Of,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
 	}
 }
@@ -75,15 +73,9 @@ func invalid(format string, args ...any) error {
 
 // resources says which topic a request is about. The permissions on a subscription are those on its topic.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	member := func(name string) string {
-		if f := reflect.ValueOf(in).Elem().FieldByName(name); f.IsValid() {
-			return ptr.Val(f.Interface().(*string))
-		}
-		return ""
-	}
-	subscription := member("SubscriptionArn")
+	subscription := kit.Member(in, "SubscriptionArn")
 	subscribed := subscription[:max(strings.LastIndex(subscription, ":"), 0)]
-	topic := wire.Resource{ARN: cmp.Or(member("TopicArn"), member("TargetArn"), member("ResourceArn"), subscribed, "*")}
+	topic := wire.Resource{ARN: cmp.Or(kit.Member(in, "TopicArn", "TargetArn", "ResourceArn"), subscribed, "*")}
 	switch in := in.(type) {
 	case *sns.CreateTopicInput:
 		if topic.ARN = c.ARN("sns", *in.Name); len(in.Tags) > 0 {
@@ -93,11 +85,6 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		topic = topic.With("sns:Protocol", *in.Protocol).With("sns:Endpoint", ptr.Val(in.Endpoint))
 	}
 	return []wire.Resource{topic}
-}
-
-func tagsOf(c *action.Call, topic arn.ARN) model.Tags {
-	t, _ := findTopic(c, topic.String())
-	return ptr.Val(t).Tags
 }
 
 // findTopic returns a copy of one of the caller's topics.
@@ -117,9 +104,6 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicRe
 	t := &model.Topic{ID: c.ARN("sns", *in.Name), Owned: c.Owner(), Attributes: map[string]string{}}
 	if !topicName.MatchString(*in.Name) {
 		return nil, invalid("Topic Name. It has up to 256 letters, digits, hyphens and underscores; there are no FIFO topics.")
-	}
-	if ptr.Val(in.DataProtectionPolicy) != "" {
-		return nil, invalid("DataProtectionPolicy is not supported.")
 	}
 	for _, name := range slices.Sorted(maps.Keys(in.Attributes)) {
 		if err := setAttribute(t, name, in.Attributes[name]); err != nil {
@@ -186,11 +170,8 @@ func listTopics(c *action.Call, in *sns.ListTopicsInput) (*sns.ListTopicsRespons
 	rows, next, err := kit.Page(c, pager, nil, in.NextToken, kit.Listing[*model.Topic]{
 		Name: "ListTopics", Rows: store.Topics.By(c, "owner", store.Key(c.Account, c.Region)), Key: func(t *model.Topic) string { return t.ID },
 	})
-	out := &sns.ListTopicsResponse{Topics: []*sns.Topic{}, NextToken: next}
-	for _, t := range rows {
-		out.Topics = append(out.Topics, &sns.Topic{TopicArn: &t.ID})
-	}
-	return out, err
+	topics := kit.Map(rows, func(t *model.Topic) *sns.Topic { return &sns.Topic{TopicArn: &t.ID} })
+	return &sns.ListTopicsResponse{Topics: topics, NextToken: next}, err
 }
 
 func topicAttributes(c *action.Call, in *sns.GetTopicAttributesInput) (*sns.GetTopicAttributesResponse, error) {
@@ -231,31 +212,21 @@ func tagged(c *action.Call, id string) (*model.Topic, error) {
 	return t, nil
 }
 
+var taggable = kit.Taggable[model.Topic]{
+	Rule: tagRule, Table: store.Topics, Find: tagged,
+	Tags: func(row *model.Topic) *model.Tags { return &row.Tags },
+}
+
 func tag(c *action.Call, in *sns.TagResourceRequest) (*sns.TagResourceResponse, error) {
-	t, err := tagged(c, *in.ResourceArn)
-	if err == nil {
-		t.Tags, err = tagRule.Add(t.Tags, in.RequestTags())
-	}
-	if err != nil {
-		return nil, err
-	}
-	return &sns.TagResourceResponse{}, store.Topics.Put(c.Tx, t)
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func untag(c *action.Call, in *sns.UntagResourceRequest) (*sns.UntagResourceResponse, error) {
-	t, err := tagged(c, *in.ResourceArn)
-	if err != nil {
-		return nil, err
-	}
-	t.Tags = tagRule.Remove(t.Tags, in.RemovedTagKeys())
-	return &sns.UntagResourceResponse{}, store.Topics.Put(c.Tx, t)
+	return nil, taggable.Change(c, *in.ResourceArn, in)
 }
 
 func listTags(c *action.Call, in *sns.ListTagsForResourceRequest) (*sns.ListTagsForResourceResponse, error) {
-	t, err := tagged(c, *in.ResourceArn)
-	if err != nil {
-		return nil, err
-	}
-	tags := kit.TagList(t.Tags, func(key, value *string) *sns.Tag { return &sns.Tag{Key: key, Value: value} })
-	return &sns.ListTagsForResourceResponse{Tags: tags}, nil
+	tags, err := taggable.Get(c, *in.ResourceArn)
+	list := kit.TagList(tags, func(key, value *string) *sns.Tag { return &sns.Tag{Key: key, Value: value} })
+	return &sns.ListTagsForResourceResponse{Tags: list}, err
 }

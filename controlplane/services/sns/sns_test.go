@@ -112,12 +112,12 @@ func TestPublishRefusals(t *testing.T) {
 	c := setup(t, false)
 	c.Refused("InvalidParameter: TopicArn", `Publish {"Message":"m"}`)
 	for members, want := range map[string]string{
-		`"Message":"m","PhoneNumber":"+1"`:                           "phones",
+		`"Message":"m","PhoneNumber":"+1"`:                           "PhoneNumber",
 		`"Message":""`:                                               "bytes",
 		`"Message":"` + strings.Repeat("x", 256<<10+1) + `"`:         "bytes",
 		`"Message":"m","Subject":"a\nb"`:                             "Subject",
 		`"Message":"m","Subject":"` + strings.Repeat("x", 101) + `"`: "Subject",
-		`"Message":"m","MessageDeduplicationId":"d"`:                 "FIFO",
+		`"Message":"m","MessageDeduplicationId":"d"`:                 "MessageDeduplicationId",
 		`"Message":"m","MessageStructure":"json"`:                    "Structure",
 		`"Message":"{\"http\":\"m\"}","MessageStructure":"json"`:     "default",
 	} {

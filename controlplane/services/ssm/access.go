@@ -40,13 +40,6 @@ func tagsOf(c *action.Call, a arn.ARN) model.Tags {
 	return nil
 }
 
-func parameters(c *action.Call, references ...string) (out []wire.Resource) {
-	for _, reference := range references {
-		out = append(out, parameter(c, reference))
-	}
-	return out
-}
-
 // resources returns the resources of a request.
 func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	switch in := in.(type) {
@@ -54,28 +47,8 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		return putResources(c, in)
 	case *ssm.GetParametersByPathRequest: // as at AWS, only the path is authorized, not the parameters below it
 		return []wire.Resource{parameter(c, *in.Path).With("ssm:Recursive", strconv.FormatBool(ptr.Val(in.Recursive)))}
-	case *ssm.GetParameterRequest:
-		return parameters(c, *in.Name)
-	case *ssm.GetParametersRequest:
-		return parameters(c, in.Names...)
-	case *ssm.GetParameterHistoryRequest:
-		return parameters(c, *in.Name)
-	case *ssm.DeleteParameterRequest:
-		return parameters(c, *in.Name)
-	case *ssm.DeleteParametersRequest:
-		return parameters(c, in.Names...)
-	case *ssm.LabelParameterVersionRequest:
-		return parameters(c, *in.Name)
-	case *ssm.UnlabelParameterVersionRequest:
-		return parameters(c, *in.Name)
-	case *ssm.AddTagsToResourceRequest:
-		return parameters(c, *in.ResourceId)
-	case *ssm.RemoveTagsFromResourceRequest:
-		return parameters(c, *in.ResourceId)
-	case *ssm.ListTagsForResourceRequest:
-		return parameters(c, *in.ResourceId)
 	}
-	return nil
+	return kit.Map(kit.Members(in, "Name", "Names", "ResourceId"), func(reference string) wire.Resource { return parameter(c, reference) })
 }
 
 func putResources(c *action.Call, in *ssm.PutParameterRequest) []wire.Resource {

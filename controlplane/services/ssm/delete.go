@@ -7,9 +7,8 @@ import (
 )
 
 func remove(c *action.Call, reference string) (found bool, err error) {
-	name, selector := split(c, reference)
-	p := find(c, name)
-	if p == nil || selector != "" { // a version cannot be deleted
+	p, selector, err := lookUp(c, reference)
+	if err != nil || selector != "" { // a version cannot be deleted
 		return false, nil
 	}
 	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {

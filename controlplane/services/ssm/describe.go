@@ -33,9 +33,6 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 		Name: "DescribeParameters", From: rows(c, ""), Key: func(p *model.Parameter) string { return p.Name },
 		Match: func(p *model.Parameter) bool { return !ptr.Val(in.Shared) && match(p) != nil },
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &ssm.DescribeParametersResult{Parameters: []*ssm.ParameterMetadata{}, NextToken: next}
 	for _, p := range found {
 		v := store.ParameterVersions.Get(c, versionID(p, p.Newest))
@@ -44,7 +41,7 @@ func (a *API) describeParameters(c *action.Call, in *ssm.DescribeParametersReque
 			Description: ptr.NonZero(v.Description), AllowedPattern: ptr.NonZero(v.Pattern), Version: new(int64(v.Number)), Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
 		})
 	}
-	return out, nil
+	return out, err
 }
 
 // filter returns the version of a parameter that a request's filters choose, or nil if they do

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -98,12 +99,10 @@ func (a *API) getParameter(c *action.Call, in *ssm.GetParameterRequest) (*ssm.Ge
 // getParameters answers with those that are there; what is not is no error.
 func (a *API) getParameters(c *action.Call, in *ssm.GetParametersRequest) (*ssm.GetParametersResult, error) {
 	out := &ssm.GetParametersResult{Parameters: []*ssm.Parameter{}, InvalidParameters: []string{}}
-	seen := map[string]bool{}
-	for _, reference := range in.Names {
-		if seen[reference] {
+	for i, reference := range in.Names {
+		if slices.Contains(in.Names[:i], reference) {
 			continue
 		}
-		seen[reference] = true
 		if p, err := a.get(c, reference); err != nil {
 			out.InvalidParameters = append(out.InvalidParameters, reference)
 		} else {
@@ -173,30 +172,23 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 }
 
 func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryRequest) (*ssm.GetParameterHistoryResult, error) {
-	name, _ := split(c, *in.Name)
-	p := find(c, name)
-	if p == nil {
-		return nil, notFound(*in.Name)
+	p, _, err := lookUp(c, *in.Name)
+	if err != nil {
+		return nil, err
 	}
 	found, next, err := kit.Page(c, pager(50), in.MaxResults, in.NextToken, kit.Listing[*model.ParameterVersion]{
 		Name: "GetParameterHistory " + p.Name, Rows: store.ParameterVersions.Prefix(c, "id", versions(p)),
 		Key: func(v *model.ParameterVersion) string { return v.ID },
 	})
-	if err != nil {
-		return nil, err
-	}
 	out := &ssm.GetParameterHistoryResult{Parameters: []*ssm.ParameterHistory{}, NextToken: next}
 	for _, v := range found {
-		labels := v.Labels
-		if labels == nil {
-			labels = []string{}
-		}
+		labels := append([]string{}, v.Labels...)
 		out.Parameters = append(out.Parameters, &ssm.ParameterHistory{
 			Name: &p.Name, Type: &p.Type, LastModifiedDate: &v.Written, LastModifiedUser: &v.By, Description: ptr.NonZero(v.Description), Value: veil(p.Type, &v.Value, v.ID, in.WithDecryption),
 			AllowedPattern: ptr.NonZero(v.Pattern), Version: new(int64(v.Number)), Labels: labels, Tier: &v.Tier, Policies: []*ssm.ParameterInlinePolicy{}, DataType: &v.DataType,
 		})
 	}
-	return out, nil
+	return out, err
 }
 
 // versions is how the keys of a parameter's versions begin.

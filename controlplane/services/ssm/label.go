@@ -3,6 +3,7 @@ package ssm
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -10,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // maxLabels is how many a version may have.
@@ -46,8 +48,7 @@ func (a *API) labelParameterVersion(c *action.Call, in *ssm.LabelParameterVersio
 	if err != nil {
 		return nil, err
 	}
-	number := int64(v.Number)
-	out := &ssm.LabelParameterVersionResult{InvalidLabels: []string{}, ParameterVersion: &number}
+	out := &ssm.LabelParameterVersionResult{InvalidLabels: []string{}, ParameterVersion: new(int64(v.Number))}
 	labels := slices.Clone(v.Labels)
 	for _, l := range in.Labels {
 		switch {
@@ -88,17 +89,10 @@ func (a *API) unlabelParameterVersion(c *action.Call, in *ssm.UnlabelParameterVe
 
 // versionOf returns the version of a parameter with a number, or the newest.
 func versionOf(c *action.Call, reference string, number *int64) (*model.Parameter, *model.ParameterVersion, error) {
-	name, _ := split(c, reference)
-	p := find(c, name)
-	if p == nil {
-		return nil, nil, notFound(reference)
+	p, _, err := lookUp(c, reference)
+	if err != nil {
+		return nil, nil, err
 	}
-	if number == nil {
-		return p, store.ParameterVersions.Get(c, versionID(p, p.Newest)), nil
-	}
-	v := store.ParameterVersions.Get(c, versionID(p, int(*number)))
-	if v == nil {
-		return nil, nil, apierr.New("ParameterVersionNotFound", "Systems Manager could not find version %d of %s. Verify the version and try again.", *number, p.Name)
-	}
-	return p, v, nil
+	v, err := version(c, p, strconv.FormatInt(ptr.Or(number, int64(p.Newest)), 10))
+	return p, v, err
 }

@@ -68,6 +68,15 @@ func find(c *action.Call, name string) *model.Parameter {
 	return store.Parameters.Get(c, store.Key(c.Account, c.Region, name))
 }
 
+// lookUp returns the caller's parameter by its name or ARN, and the version or label that the reference ends in.
+func lookUp(c *action.Call, reference string) (p *model.Parameter, selector string, err error) {
+	name, selector := split(c, reference)
+	if p = find(c, name); p == nil {
+		return nil, "", notFound(reference)
+	}
+	return p, selector, nil
+}
+
 func versionID(p *model.Parameter, number int) string {
 	return store.Key(p.ID, fmt.Sprintf("%010d", number))
 }

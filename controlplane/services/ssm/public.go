@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -39,18 +40,13 @@ func (a *API) published(c *action.Call, prefix string) iter.Seq[*ssm.Parameter] 
 			}
 		}
 	}
-	return func(yield func(*ssm.Parameter) bool) {
-		for _, name := range slices.Sorted(maps.Keys(newest)) {
-			i := newest[name]
-			p := &ssm.Parameter{
-				Name: &name, Type: new(ssm.ParameterTypeString), Value: &i.ID, Version: new(int64(1)), LastModifiedDate: &i.Created,
-				ARN: new(parameterARN("", c.Region, name)), DataType: new(dataImage),
-			}
-			if !yield(p) {
-				return
-			}
+	return slices.Values(kit.Map(slices.Sorted(maps.Keys(newest)), func(name string) *ssm.Parameter {
+		i := newest[name]
+		return &ssm.Parameter{
+			Name: &name, Type: new(ssm.ParameterTypeString), Value: &i.ID, Version: new(int64(1)), LastModifiedDate: &i.Created,
+			ARN: new(parameterARN("", c.Region, name)), DataType: new(dataImage),
 		}
-	}
+	}))
 }
 
 // published are the names under which a family's newest image is found: Mica's own for all, and

@@ -71,8 +71,7 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 	if err := store.Parameters.Put(c.Tx, &next); err != nil {
 		return nil, err
 	}
-	version := int64(v.Number)
-	return &ssm.PutParameterResult{Version: &version, Tier: &v.Tier}, store.ParameterVersions.Put(c.Tx, v)
+	return &ssm.PutParameterResult{Version: new(int64(v.Number)), Tier: &v.Tier}, store.ParameterVersions.Put(c.Tx, v)
 }
 
 // unsupported refuses what would be kept otherwise than the caller trusts it to be.

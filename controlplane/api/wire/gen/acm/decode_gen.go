@@ -64,19 +64,9 @@ func (v *Filters) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "extendedKeyUsage":
-			v.ExtendedKeyUsage = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Enum(k, valuesExtendedKeyUsageName); e != nil {
-					v.ExtendedKeyUsage = append(v.ExtendedKeyUsage, *e)
-				}
-			}
+			d.Refuse(k)
 		case "keyUsage":
-			v.KeyUsage = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Enum(k, valuesKeyUsageName); e != nil {
-					v.KeyUsage = append(v.KeyUsage, *e)
-				}
-			}
+			d.Refuse(k)
 		case "keyTypes":
 			v.KeyTypes = []string{}
 			for _, k := range d.Items(k, "member") {
@@ -170,7 +160,7 @@ func (v *ListCertificatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.MaxItems = d.Int(k, 32)
 			d.InRange(k, v.MaxItems, 1, 1000)
 		case "SortBy":
-			v.SortBy = d.Enum(k, valuesSortBy)
+			d.Refuse(k)
 		case "SortOrder":
 			v.SortOrder = d.Enum(k, valuesSortOrder)
 		default:
@@ -240,13 +230,7 @@ var valuesCertificateKeyPairOrigin = []string{"AWS_MANAGED", "ACME", "CUSTOMER_P
 
 var valuesCertificateStatus = []string{"PENDING_VALIDATION", "ISSUED", "INACTIVE", "EXPIRED", "VALIDATION_TIMED_OUT", "REVOKED", "FAILED"}
 
-var valuesExtendedKeyUsageName = []string{"TLS_WEB_SERVER_AUTHENTICATION", "TLS_WEB_CLIENT_AUTHENTICATION", "CODE_SIGNING", "EMAIL_PROTECTION", "TIME_STAMPING", "OCSP_SIGNING", "IPSEC_END_SYSTEM", "IPSEC_TUNNEL", "IPSEC_USER", "ANY", "NONE", "CUSTOM"}
-
 var valuesKeyAlgorithm = []string{"RSA_1024", "RSA_2048", "RSA_3072", "RSA_4096", "EC_prime256v1", "EC_secp384r1", "EC_secp521r1"}
-
-var valuesKeyUsageName = []string{"DIGITAL_SIGNATURE", "NON_REPUDIATION", "KEY_ENCIPHERMENT", "DATA_ENCIPHERMENT", "KEY_AGREEMENT", "CERTIFICATE_SIGNING", "CRL_SIGNING", "ENCIPHER_ONLY", "DECIPHER_ONLY", "ANY", "CUSTOM"}
-
-var valuesSortBy = []string{"CREATED_AT"}
 
 var valuesSortOrder = []string{"ASCENDING", "DESCENDING"}
 

@@ -118,9 +118,7 @@ type ExtendedKeyUsage struct {
 
 // Filters is the structure of that name in the model.
 type Filters struct {
-	ExtendedKeyUsage []string
-	KeyUsage         []string
-	KeyTypes         []string
+	KeyTypes []string
 }
 
 // GetCertificateRequest is the structure of that name in the model.
@@ -166,7 +164,6 @@ type ListCertificatesRequest struct {
 	Includes                  *Filters
 	NextToken                 *string
 	MaxItems                  *int64
-	SortBy                    *string
 	SortOrder                 *string
 }
 

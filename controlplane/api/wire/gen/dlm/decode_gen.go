@@ -98,13 +98,7 @@ func (v *CreateLifecyclePolicyRequest) DecodeQuery(d *query.Decoder, n *query.No
 		case "ExtendDeletion":
 			v.ExtendDeletion = d.Bool(k)
 		case "CrossRegionCopyTargets":
-			v.CrossRegionCopyTargets = []*CrossRegionCopyTarget{}
-			for _, k := range d.Items(k, "") {
-				e := new(CrossRegionCopyTarget)
-				e.DecodeQuery(d, k)
-				v.CrossRegionCopyTargets = append(v.CrossRegionCopyTargets, e)
-			}
-			d.Count(k, len(v.CrossRegionCopyTargets), 0, 3)
+			d.Refuse(k, "false", "0")
 		case "Exclusions":
 			if e := new(Exclusions); d.Given(e, k) {
 				v.Exclusions = e

@@ -23,18 +23,17 @@ type ArchiveRule struct {
 
 // CreateLifecyclePolicyRequest is the structure of that name in the model.
 type CreateLifecyclePolicyRequest struct {
-	ExecutionRoleArn       *string
-	Description            *string
-	State                  *string
-	PolicyDetails          *PolicyDetails
-	Tags                   map[string]string
-	DefaultPolicy          *string
-	CreateInterval         *int64
-	RetainInterval         *int64
-	CopyTags               *bool
-	ExtendDeletion         *bool
-	CrossRegionCopyTargets []*CrossRegionCopyTarget
-	Exclusions             *Exclusions
+	ExecutionRoleArn *string
+	Description      *string
+	State            *string
+	PolicyDetails    *PolicyDetails
+	Tags             map[string]string
+	DefaultPolicy    *string
+	CreateInterval   *int64
+	RetainInterval   *int64
+	CopyTags         *bool
+	ExtendDeletion   *bool
+	Exclusions       *Exclusions
 }
 
 // CreateLifecyclePolicyResponse is the structure of that name in the model.

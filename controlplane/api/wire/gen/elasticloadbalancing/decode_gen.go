@@ -202,10 +202,9 @@ func (v *CreateLoadBalancerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Type":
 			v.Type = d.Enum(k, valuesLoadBalancerTypeEnum)
 		case "IpAddressType":
-			v.IpAddressType = d.Enum(k, valuesIpAddressType)
+			d.Default(k, "ipv4")
 		case "CustomerOwnedIpv4Pool":
-			v.CustomerOwnedIpv4Pool = d.Text(k)
-			d.Length(k, v.CustomerOwnedIpv4Pool, 0, 256)
+			d.Refuse(k)
 		case "EnablePrefixForIpv6SourceNat":
 			d.Default(k, "off")
 		case "IpamPools":
@@ -313,7 +312,7 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Tags), 1, 2147483647)
 		case "IpAddressType":
-			v.IpAddressType = d.Enum(k, valuesTargetGroupIpAddressTypeEnum)
+			d.Default(k, "ipv4")
 		case "TargetControlPort":
 			d.Refuse(k, "false", "0")
 		default:
@@ -1443,7 +1442,7 @@ func (v *SetSubnetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.SubnetMappings = append(v.SubnetMappings, e)
 			}
 		case "IpAddressType":
-			v.IpAddressType = d.Enum(k, valuesIpAddressType)
+			d.Default(k, "ipv4")
 		case "EnablePrefixForIpv6SourceNat":
 			d.Default(k, "off")
 		default:
@@ -1485,7 +1484,7 @@ func (v *SubnetMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "PrivateIPv4Address":
 			v.PrivateIPv4Address = d.Text(k)
 		case "IPv6Address":
-			v.IPv6Address = d.Text(k)
+			d.Refuse(k)
 		case "SourceNatIpv6Prefix":
 			d.Refuse(k)
 		default:
@@ -1594,8 +1593,6 @@ var valuesLoadBalancerTypeEnum = []string{"application", "network", "gateway"}
 var valuesProtocolEnum = []string{"HTTP", "HTTPS", "TCP", "TLS", "UDP", "TCP_UDP", "GENEVE"}
 
 var valuesRedirectActionStatusCodeEnum = []string{"HTTP_301", "HTTP_302"}
-
-var valuesTargetGroupIpAddressTypeEnum = []string{"ipv4", "ipv6"}
 
 var valuesTargetTypeEnum = []string{"instance", "ip", "lambda", "alb"}
 

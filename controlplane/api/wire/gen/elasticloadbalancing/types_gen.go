@@ -127,15 +127,13 @@ type CreateListenerOutput struct {
 
 // CreateLoadBalancerInput is the structure of that name in the model.
 type CreateLoadBalancerInput struct {
-	Name                  *string
-	Subnets               []string
-	SubnetMappings        []*SubnetMapping
-	SecurityGroups        []string
-	Scheme                *string
-	Tags                  []*Tag
-	Type                  *string
-	IpAddressType         *string
-	CustomerOwnedIpv4Pool *string
+	Name           *string
+	Subnets        []string
+	SubnetMappings []*SubnetMapping
+	SecurityGroups []string
+	Scheme         *string
+	Tags           []*Tag
+	Type           *string
 }
 
 // CreateLoadBalancerOutput is the structure of that name in the model.
@@ -175,7 +173,6 @@ type CreateTargetGroupInput struct {
 	Matcher                    *Matcher
 	TargetType                 *string
 	Tags                       []*Tag
-	IpAddressType              *string
 }
 
 // CreateTargetGroupOutput is the structure of that name in the model.
@@ -811,7 +808,6 @@ type SetSubnetsInput struct {
 	LoadBalancerArn *string
 	Subnets         []string
 	SubnetMappings  []*SubnetMapping
-	IpAddressType   *string
 }
 
 // SetSubnetsOutput is the structure of that name in the model.
@@ -840,7 +836,6 @@ type SubnetMapping struct {
 	SubnetId           *string
 	AllocationId       *string
 	PrivateIPv4Address *string
-	IPv6Address        *string
 }
 
 // Tag is the structure of that name in the model.

@@ -5,134 +5,6 @@ package events
 import "github.com/micacloud/mica/controlplane/api/wire/query"
 
 // DecodeQuery implements query.Decodable.
-func (v *AppSyncParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "GraphQLOperation":
-			v.GraphQLOperation = d.Text(k)
-			d.Length(k, v.GraphQLOperation, 1, 1048576)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *AwsVpcConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Subnets":
-			v.Subnets = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.Subnets = append(v.Subnets, *e)
-				}
-			}
-		case "SecurityGroups":
-			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.SecurityGroups = append(v.SecurityGroups, *e)
-				}
-			}
-		case "AssignPublicIp":
-			v.AssignPublicIp = d.Enum(k, valuesAssignPublicIp)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.Subnets != nil, n, "Subnets")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *BatchArrayProperties) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Size":
-			v.Size = d.Int(k, 32)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *BatchParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "JobDefinition":
-			v.JobDefinition = d.Text(k)
-		case "JobName":
-			v.JobName = d.Text(k)
-		case "ArrayProperties":
-			if e := new(BatchArrayProperties); d.Given(e, k) {
-				v.ArrayProperties = e
-			}
-		case "RetryStrategy":
-			if e := new(BatchRetryStrategy); d.Given(e, k) {
-				v.RetryStrategy = e
-			}
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.JobDefinition != nil, n, "JobDefinition")
-	d.Require(v.JobName != nil, n, "JobName")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *BatchRetryStrategy) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Attempts":
-			v.Attempts = d.Int(k, 32)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *CapacityProviderStrategyItem) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "capacityProvider":
-			v.CapacityProvider = d.Text(k)
-			d.Length(k, v.CapacityProvider, 1, 255)
-		case "weight":
-			v.Weight = d.Int(k, 32)
-			d.InRange(k, v.Weight, 0, 1000)
-		case "base":
-			v.Base = d.Int(k, 32)
-			d.InRange(k, v.Base, 0, 100000)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.CapacityProvider != nil, n, "capacityProvider")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *DeadLetterConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Arn":
-			v.Arn = d.Text(k)
-			d.Length(k, v.Arn, 1, 1600)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *DeleteRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -189,74 +61,6 @@ func (v *DisableRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *EcsParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "TaskDefinitionArn":
-			v.TaskDefinitionArn = d.Text(k)
-			d.Length(k, v.TaskDefinitionArn, 1, 1600)
-		case "TaskCount":
-			v.TaskCount = d.Int(k, 32)
-			d.InRange(k, v.TaskCount, 1, 9223372036854775807)
-		case "LaunchType":
-			v.LaunchType = d.Enum(k, valuesLaunchType)
-		case "NetworkConfiguration":
-			if e := new(NetworkConfiguration); d.Given(e, k) {
-				v.NetworkConfiguration = e
-			}
-		case "PlatformVersion":
-			v.PlatformVersion = d.Text(k)
-		case "Group":
-			v.Group = d.Text(k)
-		case "CapacityProviderStrategy":
-			v.CapacityProviderStrategy = []*CapacityProviderStrategyItem{}
-			for _, k := range d.Items(k, "member") {
-				e := new(CapacityProviderStrategyItem)
-				e.DecodeQuery(d, k)
-				v.CapacityProviderStrategy = append(v.CapacityProviderStrategy, e)
-			}
-			d.Count(k, len(v.CapacityProviderStrategy), 0, 6)
-		case "EnableECSManagedTags":
-			v.EnableECSManagedTags = d.Bool(k)
-		case "EnableExecuteCommand":
-			v.EnableExecuteCommand = d.Bool(k)
-		case "PlacementConstraints":
-			v.PlacementConstraints = []*PlacementConstraint{}
-			for _, k := range d.Items(k, "member") {
-				e := new(PlacementConstraint)
-				e.DecodeQuery(d, k)
-				v.PlacementConstraints = append(v.PlacementConstraints, e)
-			}
-			d.Count(k, len(v.PlacementConstraints), 0, 10)
-		case "PlacementStrategy":
-			v.PlacementStrategy = []*PlacementStrategy{}
-			for _, k := range d.Items(k, "member") {
-				e := new(PlacementStrategy)
-				e.DecodeQuery(d, k)
-				v.PlacementStrategy = append(v.PlacementStrategy, e)
-			}
-			d.Count(k, len(v.PlacementStrategy), 0, 5)
-		case "PropagateTags":
-			v.PropagateTags = d.Enum(k, valuesPropagateTags)
-		case "ReferenceId":
-			v.ReferenceId = d.Text(k)
-			d.Length(k, v.ReferenceId, 0, 1024)
-		case "Tags":
-			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
-				e := new(Tag)
-				e.DecodeQuery(d, k)
-				v.Tags = append(v.Tags, e)
-			}
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.TaskDefinitionArn != nil, n, "TaskDefinitionArn")
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *EnableRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -280,12 +84,7 @@ func (v *HttpParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "PathParameterValues":
-			v.PathParameterValues = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.PathParameterValues = append(v.PathParameterValues, *e)
-				}
-			}
+			d.Refuse(k)
 		case "HeaderParameters":
 			v.HeaderParameters = map[string]string{}
 			for name, k := range d.Entries(k, "entry", "key", "value") {
@@ -327,21 +126,6 @@ func (v *InputTransformer) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.InputTemplate != nil, n, "InputTemplate")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *KinesisParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "PartitionKeyPath":
-			v.PartitionKeyPath = d.Text(k)
-			d.Length(k, v.PartitionKeyPath, 0, 256)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.PartitionKeyPath != nil, n, "PartitionKeyPath")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -431,53 +215,6 @@ func (v *ListTargetsByRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *NetworkConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "awsvpcConfiguration":
-			if e := new(AwsVpcConfiguration); d.Given(e, k) {
-				v.AwsvpcConfiguration = e
-			}
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *PlacementConstraint) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "type":
-			v.Type = d.Enum(k, valuesPlacementConstraintType)
-		case "expression":
-			v.Expression = d.Text(k)
-			d.Length(k, v.Expression, 0, 2000)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *PlacementStrategy) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "type":
-			v.Type = d.Enum(k, valuesPlacementStrategyType)
-		case "field":
-			v.Field = d.Text(k)
-			d.Length(k, v.Field, 0, 255)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *PutEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -491,8 +228,7 @@ func (v *PutEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Entries), 1, 10)
 		case "EndpointId":
-			v.EndpointId = d.Text(k)
-			d.Length(k, v.EndpointId, 1, 50)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -599,43 +335,6 @@ func (v *PutTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *RedshiftDataParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "SecretManagerArn":
-			v.SecretManagerArn = d.Text(k)
-			d.Length(k, v.SecretManagerArn, 1, 1600)
-		case "Database":
-			v.Database = d.Text(k)
-			d.Length(k, v.Database, 1, 64)
-		case "DbUser":
-			v.DbUser = d.Text(k)
-			d.Length(k, v.DbUser, 1, 128)
-		case "Sql":
-			v.Sql = d.Text(k)
-			d.Length(k, v.Sql, 1, 100000)
-		case "StatementName":
-			v.StatementName = d.Text(k)
-			d.Length(k, v.StatementName, 1, 500)
-		case "WithEvent":
-			v.WithEvent = d.Bool(k)
-		case "Sqls":
-			v.Sqls = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.Sqls = append(v.Sqls, *e)
-				}
-			}
-			d.Count(k, len(v.Sqls), 0, 40)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.Database != nil, n, "Database")
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *RemoveTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -675,102 +374,6 @@ func (v *RetryPolicy) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "MaximumEventAgeInSeconds":
 			v.MaximumEventAgeInSeconds = d.Int(k, 32)
 			d.InRange(k, v.MaximumEventAgeInSeconds, 60, 86400)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *RunCommandParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "RunCommandTargets":
-			v.RunCommandTargets = []*RunCommandTarget{}
-			for _, k := range d.Items(k, "member") {
-				e := new(RunCommandTarget)
-				e.DecodeQuery(d, k)
-				v.RunCommandTargets = append(v.RunCommandTargets, e)
-			}
-			d.Count(k, len(v.RunCommandTargets), 1, 5)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.RunCommandTargets != nil, n, "RunCommandTargets")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *RunCommandTarget) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Key":
-			v.Key = d.Text(k)
-			d.Length(k, v.Key, 1, 128)
-		case "Values":
-			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
-				if e := d.Text(k); e != nil {
-					v.Values = append(v.Values, *e)
-				}
-			}
-			d.Count(k, len(v.Values), 1, 50)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.Key != nil, n, "Key")
-	d.Require(v.Values != nil, n, "Values")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *SageMakerPipelineParameter) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Name":
-			v.Name = d.Text(k)
-			d.Length(k, v.Name, 1, 256)
-		case "Value":
-			v.Value = d.Text(k)
-			d.Length(k, v.Value, 0, 1024)
-		default:
-			d.Unknown(k)
-		}
-	}
-	d.Require(v.Name != nil, n, "Name")
-	d.Require(v.Value != nil, n, "Value")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *SageMakerPipelineParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "PipelineParameterList":
-			v.PipelineParameterList = []*SageMakerPipelineParameter{}
-			for _, k := range d.Items(k, "member") {
-				e := new(SageMakerPipelineParameter)
-				e.DecodeQuery(d, k)
-				v.PipelineParameterList = append(v.PipelineParameterList, e)
-			}
-			d.Count(k, len(v.PipelineParameterList), 0, 200)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *SqsParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "MessageGroupId":
-			v.MessageGroupId = d.Text(k)
-			d.Length(k, v.MessageGroupId, 0, 100)
 		default:
 			d.Unknown(k)
 		}
@@ -844,49 +447,31 @@ func (v *Target) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.InputTransformer = e
 			}
 		case "KinesisParameters":
-			if e := new(KinesisParameters); d.Given(e, k) {
-				v.KinesisParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "RunCommandParameters":
-			if e := new(RunCommandParameters); d.Given(e, k) {
-				v.RunCommandParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "EcsParameters":
-			if e := new(EcsParameters); d.Given(e, k) {
-				v.EcsParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "BatchParameters":
-			if e := new(BatchParameters); d.Given(e, k) {
-				v.BatchParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "SqsParameters":
-			if e := new(SqsParameters); d.Given(e, k) {
-				v.SqsParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "HttpParameters":
 			if e := new(HttpParameters); d.Given(e, k) {
 				v.HttpParameters = e
 			}
 		case "RedshiftDataParameters":
-			if e := new(RedshiftDataParameters); d.Given(e, k) {
-				v.RedshiftDataParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "SageMakerPipelineParameters":
-			if e := new(SageMakerPipelineParameters); d.Given(e, k) {
-				v.SageMakerPipelineParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		case "DeadLetterConfig":
-			if e := new(DeadLetterConfig); d.Given(e, k) {
-				v.DeadLetterConfig = e
-			}
+			d.Refuse(k, "false", "0")
 		case "RetryPolicy":
 			if e := new(RetryPolicy); d.Given(e, k) {
 				v.RetryPolicy = e
 			}
 		case "AppSyncParameters":
-			if e := new(AppSyncParameters); d.Given(e, k) {
-				v.AppSyncParameters = e
-			}
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -935,16 +520,6 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.ResourceARN != nil, n, "ResourceARN")
 	d.Require(v.TagKeys != nil, n, "TagKeys")
 }
-
-var valuesAssignPublicIp = []string{"ENABLED", "DISABLED"}
-
-var valuesLaunchType = []string{"EC2", "FARGATE", "EXTERNAL"}
-
-var valuesPlacementConstraintType = []string{"distinctInstance", "memberOf"}
-
-var valuesPlacementStrategyType = []string{"random", "spread", "binpack"}
-
-var valuesPropagateTags = []string{"TASK_DEFINITION"}
 
 var valuesRuleState = []string{"ENABLED", "DISABLED", "ENABLED_WITH_ALL_CLOUDTRAIL_MANAGEMENT_EVENTS"}
 

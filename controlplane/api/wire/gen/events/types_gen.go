@@ -193,8 +193,7 @@ type PlacementStrategy struct {
 
 // PutEventsRequest is the structure of that name in the model.
 type PutEventsRequest struct {
-	Entries    []*PutEventsRequestEntry
-	EndpointId *string
+	Entries []*PutEventsRequestEntry
 }
 
 // PutEventsRequestEntry is the structure of that name in the model.

@@ -13,8 +13,7 @@ func (v *CreateLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LogGroupName = d.Text(k)
 			d.Length(k, v.LogGroupName, 1, 512)
 		case "kmsKeyId":
-			v.KmsKeyId = d.Text(k)
-			d.Length(k, v.KmsKeyId, 0, 256)
+			d.Refuse(k)
 		case "tags":
 			v.Tags = map[string]string{}
 			for name, k := range d.Entries(k, "entry", "key", "value") {
@@ -24,7 +23,7 @@ func (v *CreateLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Tags), 1, 50)
 		case "logGroupClass":
-			v.LogGroupClass = d.Enum(k, valuesLogGroupClass)
+			d.Default(k, "STANDARD")
 		case "deletionProtectionEnabled":
 			d.Refuse(k, "false", "0")
 		default:
@@ -643,8 +642,6 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 var valuesDistribution = []string{"Random", "ByLogStream"}
-
-var valuesLogGroupClass = []string{"STANDARD", "INFREQUENT_ACCESS", "DELIVERY"}
 
 var valuesOrderBy = []string{"LogStreamName", "LastEventTime"}
 

@@ -5,10 +5,8 @@ package logs
 
 // CreateLogGroupRequest is the structure of that name in the model.
 type CreateLogGroupRequest struct {
-	LogGroupName  *string
-	KmsKeyId      *string
-	Tags          map[string]string
-	LogGroupClass *string
+	LogGroupName *string
+	Tags         map[string]string
 }
 
 // CreateLogStreamRequest is the structure of that name in the model.

@@ -50,7 +50,7 @@ func (v *GetServiceQuotaRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.QuotaCode = d.Text(k)
 			d.Length(k, v.QuotaCode, 1, 128)
 		case "ContextId":
-			v.ContextId = d.Text(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -205,7 +205,7 @@ func (v *RequestServiceQuotaIncreaseRequest) DecodeQuery(d *query.Decoder, n *qu
 		case "DesiredValue":
 			v.DesiredValue = d.Float(k)
 		case "ContextId":
-			v.ContextId = d.Text(k)
+			d.Refuse(k)
 		case "SupportCaseAllowed":
 			v.SupportCaseAllowed = d.Bool(k)
 		default:

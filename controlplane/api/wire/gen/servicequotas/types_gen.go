@@ -36,7 +36,6 @@ type GetRequestedServiceQuotaChangeResponse struct {
 type GetServiceQuotaRequest struct {
 	ServiceCode *string
 	QuotaCode   *string
-	ContextId   *string
 }
 
 // GetServiceQuotaResponse is the structure of that name in the model.
@@ -152,7 +151,6 @@ type RequestServiceQuotaIncreaseRequest struct {
 	ServiceCode        *string
 	QuotaCode          *string
 	DesiredValue       *float64
-	ContextId          *string
 	SupportCaseAllowed *bool
 }
 

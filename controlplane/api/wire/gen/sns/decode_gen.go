@@ -45,7 +45,7 @@ func (v *CreateTopicInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.Tags = append(v.Tags, e)
 			}
 		case "DataProtectionPolicy":
-			v.DataProtectionPolicy = d.Text(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -180,7 +180,7 @@ func (v *PublishInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "TargetArn":
 			v.TargetArn = d.Text(k)
 		case "PhoneNumber":
-			v.PhoneNumber = d.Text(k)
+			d.Refuse(k)
 		case "Message":
 			v.Message = d.Text(k)
 		case "Subject":
@@ -195,9 +195,9 @@ func (v *PublishInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.MessageAttributes[name] = e
 			}
 		case "MessageDeduplicationId":
-			v.MessageDeduplicationId = d.Text(k)
+			d.Refuse(k)
 		case "MessageGroupId":
-			v.MessageGroupId = d.Text(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}

@@ -17,10 +17,9 @@ type ConfirmSubscriptionResponse struct {
 
 // CreateTopicInput is the structure of that name in the model.
 type CreateTopicInput struct {
-	Name                 *string
-	Attributes           map[string]string
-	Tags                 []*Tag
-	DataProtectionPolicy *string
+	Name       *string
+	Attributes map[string]string
+	Tags       []*Tag
 }
 
 // CreateTopicResponse is the structure of that name in the model.
@@ -106,15 +105,12 @@ type MessageAttributeValue struct {
 
 // PublishInput is the structure of that name in the model.
 type PublishInput struct {
-	TopicArn               *string
-	TargetArn              *string
-	PhoneNumber            *string
-	Message                *string
-	Subject                *string
-	MessageStructure       *string
-	MessageAttributes      map[string]*MessageAttributeValue
-	MessageDeduplicationId *string
-	MessageGroupId         *string
+	TopicArn          *string
+	TargetArn         *string
+	Message           *string
+	Subject           *string
+	MessageStructure  *string
+	MessageAttributes map[string]*MessageAttributeValue
 }
 
 // PublishResponse is the structure of that name in the model.
