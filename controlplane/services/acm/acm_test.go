@@ -105,7 +105,7 @@ func TestListCertificates(t *testing.T) {
 	token := c.Do(`ListCertificates {"MaxItems":1}`).Want("CertificateSummaryList.#", "1").Get("NextToken")
 	c.Do(`ListCertificates {"NextToken":%q}`, token).Want("CertificateSummaryList.#", "1").Want("NextToken", "")
 	c.Root(servicetest.Operator, servicetest.Region).Refused("InvalidArgsException", `ListCertificates {"NextToken":%q}`, token)
-	c.Refused("ValidationException", `ListCertificates {"SortBy":"CREATED_AT"}`)
+	c.Refused("Unsupported: SortBy", `ListCertificates {"SortBy":"CREATED_AT"}`)
 }
 
 func TestTags(t *testing.T) {

@@ -27,24 +27,25 @@ import (
 // mostBlocks is the size of a page if the request gives none.
 const mostBlocks = 10_000
 
-// page is what a request asks for of a list of blocks.
+// page is the part of a list of blocks that a request asks for.
 type page struct {
-	from  int64
-	limit int32
+	list        string // names the list, so that it does not accept another list's token
+	token       *string
+	size, start *int64
 }
 
-// pageOf reads it. A token is where to go on, and of which list.
-func pageOf(list string, next *string, most, start *int64) (page, error) {
-	p := page{from: ptr.Val(start), limit: int32(ptr.Or(most, mostBlocks))}
-	if next == nil {
-		return p, nil
+// from returns the index of the page's first block. A token has the list's name and that index.
+func (p page) from() (int64, error) {
+	if p.token == nil {
+		return ptr.Val(p.start), nil
 	}
-	b, err := base64.RawURLEncoding.DecodeString(*next)
-	of, at, ok := strings.Cut(string(b), "@")
-	if p.from, _ = strconv.ParseInt(at, 10, 64); err != nil || !ok || of != list || p.from < 0 {
-		return p, invalid("The NextToken is not of this list.")
+	b, err := base64.RawURLEncoding.DecodeString(*p.token)
+	list, at, ok := strings.Cut(string(b), "@")
+	from, _ := strconv.ParseInt(at, 10, 64)
+	if err != nil || !ok || list != p.list || from < 0 {
+		return 0, invalid("The NextToken is not of this list.")
 	}
-	return p, nil
+	return from, nil
 }
 
 func nextToken(list string, next int64) *string {
@@ -56,11 +57,15 @@ func nextToken(list string, next int64) *string {
 
 // blocks asks a host for a list. First may be nil.
 func (a *api) blocks(c *action.Call, first, s *model.Snapshot, p page) (*agentpb.BlockList, error) {
+	from, err := p.from()
+	if err != nil {
+		return nil, err
+	}
 	key, err := a.key(c, s)
 	if err != nil {
 		return nil, err
 	}
-	q := &agentpb.ListBlocks{Snapshot: s.ID, Key: key, From: p.from, Limit: p.limit}
+	q := &agentpb.ListBlocks{Snapshot: s.ID, Key: key, From: from, Limit: int32(ptr.Or(p.size, mostBlocks))}
 	if first != nil {
 		if q.FirstKey, err = a.key(c, first); err != nil {
 			return nil, err
@@ -107,11 +112,7 @@ func (a *api) listSnapshotBlocks(c *action.Call, in *ebs.ListSnapshotBlocksReque
 	if err != nil {
 		return nil, err
 	}
-	p, err := pageOf(s.ID, in.NextToken, in.MaxResults, in.StartingBlockIndex)
-	if err != nil {
-		return nil, err
-	}
-	found, err := a.blocks(c, nil, s, p)
+	found, err := a.blocks(c, nil, s, page{s.ID, in.NextToken, in.MaxResults, in.StartingBlockIndex})
 	if err != nil {
 		return nil, err
 	}
@@ -139,11 +140,7 @@ func (a *api) listChangedBlocks(c *action.Call, in *ebs.ListChangedBlocksRequest
 		}
 		list = first.ID + ":" + s.ID
 	}
-	p, err := pageOf(list, in.NextToken, in.MaxResults, in.StartingBlockIndex)
-	if err != nil {
-		return nil, err
-	}
-	found, err := a.blocks(c, first, s, p)
+	found, err := a.blocks(c, first, s, page{list, in.NextToken, in.MaxResults, in.StartingBlockIndex})
 	if err != nil {
 		return nil, err
 	}

@@ -138,29 +138,25 @@ func fixedResponse(x *elb.FixedResponseActionConfig) (model.FixedResponse, error
 	return f, nil
 }
 
-func toActions(all []model.ListenerAction) []*elb.Action {
-	out := []*elb.Action{}
-	for _, a := range all {
-		x := &elb.Action{Type: &a.Type, Order: ptr.NonZero(int64(a.Order))}
-		switch a.Type {
-		case "forward":
-			sticky := &elb.TargetGroupStickinessConfig{Enabled: new(a.Sticky > 0), DurationSeconds: ptr.NonZero(int64(a.Sticky))}
-			f := &elb.ForwardActionConfig{TargetGroupStickinessConfig: sticky}
-			for _, g := range a.Groups {
-				f.TargetGroups = append(f.TargetGroups, &elb.TargetGroupTuple{TargetGroupArn: &g.Group, Weight: new(int64(g.Weight))})
-			}
-			if len(a.Groups) == 1 {
-				x.TargetGroupArn = &a.Groups[0].Group
-			}
-			x.ForwardConfig = f
-		case "redirect":
-			r := a.Redirect
-			x.RedirectConfig = &elb.RedirectActionConfig{Protocol: &r.Protocol, Host: &r.Host, Port: &r.Port, Path: &r.Path, Query: &r.Query, StatusCode: new("HTTP_" + strconv.Itoa(r.Status))}
-		case "fixed-response":
-			f := a.Fixed
-			x.FixedResponseConfig = &elb.FixedResponseActionConfig{StatusCode: new(strconv.Itoa(f.Status)), ContentType: ptr.NonZero(f.Type), MessageBody: ptr.NonZero(f.Body)}
+func toAction(a model.ListenerAction) *elb.Action {
+	x := &elb.Action{Type: &a.Type, Order: ptr.NonZero(int64(a.Order))}
+	switch a.Type {
+	case "forward":
+		sticky := &elb.TargetGroupStickinessConfig{Enabled: new(a.Sticky > 0), DurationSeconds: ptr.NonZero(int64(a.Sticky))}
+		f := &elb.ForwardActionConfig{TargetGroupStickinessConfig: sticky}
+		for _, g := range a.Groups {
+			f.TargetGroups = append(f.TargetGroups, &elb.TargetGroupTuple{TargetGroupArn: &g.Group, Weight: new(int64(g.Weight))})
 		}
-		out = append(out, x)
+		if len(a.Groups) == 1 {
+			x.TargetGroupArn = &a.Groups[0].Group
+		}
+		x.ForwardConfig = f
+	case "redirect":
+		r := a.Redirect
+		x.RedirectConfig = &elb.RedirectActionConfig{Protocol: &r.Protocol, Host: &r.Host, Port: &r.Port, Path: &r.Path, Query: &r.Query, StatusCode: new("HTTP_" + strconv.Itoa(r.Status))}
+	case "fixed-response":
+		f := a.Fixed
+		x.FixedResponseConfig = &elb.FixedResponseActionConfig{StatusCode: new(strconv.Itoa(f.Status)), ContentType: ptr.NonZero(f.Type), MessageBody: ptr.NonZero(f.Body)}
 	}
-	return out
+	return x
 }

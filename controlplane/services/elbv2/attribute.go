@@ -1,7 +1,9 @@
 package elbv2
 
 import (
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,60 +14,42 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// attribute is a setting by name and value. check says what is wrong with a value, in words that follow it.
+// attribute is a named setting of a load balancer, a listener or a target group.
 type attribute struct {
 	fallback string
-	check    func(string) string
+	valid    func(string) bool
+	// problem follows an invalid value in the error message.
+	problem string
 }
 
 func flag(fallback string) attribute { return choice(fallback, "true", "false") }
 
-func choice(fallback string, may ...string) attribute {
-	return attribute{fallback, func(v string) string {
-		if slices.Contains(may, v) {
-			return ""
-		}
-		return "must be " + strings.Join(may, " or ")
-	}}
+func choice(fallback string, allowed ...string) attribute {
+	return attribute{fallback, func(v string) bool { return slices.Contains(allowed, v) }, "must be " + strings.Join(allowed, " or ")}
 }
 
 func number(fallback string, least, most int, more ...int) attribute {
-	return attribute{fallback, func(v string) string {
+	valid := func(v string) bool {
 		n, err := strconv.Atoi(v)
-		if err == nil && (n >= least && n <= most || slices.Contains(more, n)) {
-			return ""
-		}
-		return "must be a number from " + strconv.Itoa(least) + " to " + strconv.Itoa(most)
-	}}
+		return err == nil && (n >= least && n <= most || slices.Contains(more, n))
+	}
+	return attribute{fallback, valid, fmt.Sprintf("must be a number from %d to %d", least, most)}
 }
 
-// orOff also takes the value off.
+// orOff also accepts the value off.
 func orOff(a attribute) attribute {
-	return attribute{a.fallback, func(v string) string {
-		if why := a.check(v); why != "" && v != "off" {
-			return why + ", or off"
-		}
-		return ""
-	}}
+	return attribute{a.fallback, func(v string) bool { return a.valid(v) || v == "off" }, a.problem + ", or off"}
 }
 
-// fixed has one value alone, as what another would switch on is not there.
+// fixed accepts only one value, because Mica lacks the feature that another value would turn on.
 func fixed(value string) attribute {
-	return attribute{value, func(v string) string {
-		if v == value {
-			return ""
-		}
-		return "is not supported: only '" + value + "' is"
-	}}
+	return attribute{value, func(v string) bool { return v == value }, "is not supported: only '" + value + "' is"}
 }
+
+var printable = regexp.MustCompile(`^[ -~]*$`)
 
 func words(fallback string) attribute {
-	return attribute{fallback, func(v string) string {
-		if len(v) > 1024 || !isPrintable(v) {
-			return "is not valid"
-		}
-		return ""
-	}}
+	return attribute{fallback, func(v string) bool { return len(v) <= 1024 && printable.MatchString(v) }, "is not valid"}
 }
 
 const (
@@ -171,8 +155,8 @@ func setAttributes[A ~keyValue](known map[string]attribute, what string, have ma
 		if !ok {
 			return nil, invalid("%s attribute key '%s' is not recognized", what, apierr.Clip(key))
 		}
-		if why := a.check(value); why != "" {
-			return nil, invalid("%s attribute value '%s' of '%s' %s", what, apierr.Clip(value), key, why)
+		if !a.valid(value) {
+			return nil, invalid("%s attribute value '%s' of '%s' %s", what, apierr.Clip(value), key, a.problem)
 		}
 		delete(out, key)
 		if value != a.fallback {

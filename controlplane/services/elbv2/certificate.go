@@ -48,22 +48,22 @@ func addListenerCertificates(c *action.Call, in *elb.AddListenerCertificatesInpu
 	if len(l.Certificates) == 0 {
 		return nil, invalid("Certificates cannot be specified for a listener with protocol '%s'", l.Protocol)
 	}
-	next, out := *l, &elb.AddListenerCertificatesOutput{Certificates: []*elb.Certificate{}}
-	next.Certificates = slices.Clone(l.Certificates)
+	out := &elb.AddListenerCertificatesOutput{Certificates: []*elb.Certificate{}}
+	l.Certificates = slices.Clone(l.Certificates)
 	for _, x := range in.Certificates {
 		id := ptr.Val(x.CertificateArn)
 		if err := checkCertificate(c, id); err != nil {
 			return nil, err
 		}
-		if !slices.Contains(next.Certificates, id) {
-			next.Certificates = append(next.Certificates, id)
+		if !slices.Contains(l.Certificates, id) {
+			l.Certificates = append(l.Certificates, id)
 		}
-		out.Certificates = append(out.Certificates, &elb.Certificate{CertificateArn: &id, IsDefault: new(id == next.Certificates[0])})
+		out.Certificates = append(out.Certificates, &elb.Certificate{CertificateArn: &id, IsDefault: new(id == l.Certificates[0])})
 	}
-	if n := len(next.Certificates) - 1; n > maxCertificates {
+	if n := len(l.Certificates) - 1; n > maxCertificates {
 		return nil, apierr.New("TooManyCertificates", "The listener would have %d certificates besides the default one. The most that it may have is %d", n, maxCertificates)
 	}
-	return out, store.Listeners.Put(c.Tx, &next)
+	return out, store.Listeners.Put(c.Tx, l)
 }
 
 func removeListenerCertificates(c *action.Call, in *elb.RemoveListenerCertificatesInput) (*elb.RemoveListenerCertificatesOutput, error) {
@@ -71,14 +71,13 @@ func removeListenerCertificates(c *action.Call, in *elb.RemoveListenerCertificat
 	if err != nil {
 		return nil, err
 	}
-	next := *l
-	next.Certificates = slices.Clone(l.Certificates)
+	l.Certificates = slices.Clone(l.Certificates)
 	for _, x := range in.Certificates {
 		id := ptr.Val(x.CertificateArn)
-		if len(next.Certificates) > 0 && id == next.Certificates[0] {
+		if len(l.Certificates) > 0 && id == l.Certificates[0] {
 			return nil, apierr.New("OperationNotPermitted", "Default certificate '%s' cannot be removed", id)
 		}
-		next.Certificates = slices.DeleteFunc(next.Certificates, func(o string) bool { return o == id })
+		l.Certificates = slices.DeleteFunc(l.Certificates, func(o string) bool { return o == id })
 	}
-	return nil, store.Listeners.Put(c.Tx, &next)
+	return nil, store.Listeners.Put(c.Tx, l)
 }

@@ -75,11 +75,6 @@ func findAll[R any](c *action.Call, references []string, find func(*action.Call,
 	return rows, nil
 }
 
-// isPrintable reports whether a text has only printable ASCII characters and spaces.
-func isPrintable(s string) bool {
-	return !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' })
-}
-
 // digits are the last part of an ARN.
 func digits() string {
 	var b [8]byte

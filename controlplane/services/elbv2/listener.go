@@ -28,9 +28,10 @@ func registerListeners(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, partial(spec("ModifyListenerAttributes", listener, true), "response headers only; no other names for request headers, and no other TCP idle timeout"), modifyListenerAttributes)
 }
 
+// findListener returns a copy of one of the caller's listeners.
 func findListener(c *action.Call, id string) (*model.Listener, error) {
 	if l := store.Listeners.Get(c, id); l != nil && l.OwnedBy(c.Account, c.Region) {
-		return l, nil
+		return new(*l), nil
 	}
 	if typeOf(id) != "listener" {
 		return nil, invalid("'%s' is not a valid listener ARN", apierr.Clip(id))
@@ -163,7 +164,8 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 
 func toListener(l *model.Listener) *elb.Listener {
 	out := &elb.Listener{
-		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: ptr.NonZero(l.Policy), DefaultActions: toActions(l.Actions), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
+		ListenerArn: &l.ID, LoadBalancerArn: &l.Balancer, Port: new(int64(l.Port)), Protocol: &l.Protocol, SslPolicy: ptr.NonZero(l.Policy),
+		DefaultActions: kit.Map(l.Actions, toAction), AlpnPolicy: strings.Fields(l.ALPN), Certificates: []*elb.Certificate{},
 	}
 	if len(l.Certificates) > 0 {
 		out.Certificates = []*elb.Certificate{{CertificateArn: &l.Certificates[0]}}
@@ -180,11 +182,10 @@ func modifyListener(c *action.Call, in *elb.ModifyListenerInput) (*elb.ModifyLis
 	if err != nil {
 		return nil, err
 	}
-	next := *l
-	if err := shape(c, store.LoadBalancers.Get(c, l.Balancer), &next, in); err != nil {
+	if err := shape(c, store.LoadBalancers.Get(c, l.Balancer), l, in); err != nil {
 		return nil, err
 	}
-	return &elb.ModifyListenerOutput{Listeners: []*elb.Listener{toListener(&next)}}, store.Listeners.Put(c.Tx, &next)
+	return &elb.ModifyListenerOutput{Listeners: []*elb.Listener{toListener(l)}}, store.Listeners.Put(c.Tx, l)
 }
 
 func deleteListener(c *action.Call, in *elb.DeleteListenerInput) (*elb.DeleteListenerOutput, error) {
@@ -228,12 +229,11 @@ func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRe
 	if err != nil {
 		return nil, err
 	}
-	next := *l
-	if next.Attributes, err = setAttributes(listenerAttributes(l), "Listener", l.Attributes, in.Attributes); err != nil {
+	if l.Attributes, err = setAttributes(listenerAttributes(l), "Listener", l.Attributes, in.Attributes); err != nil {
 		return nil, err
 	}
-	if len(next.Attributes) > 0 && !c.Knows(5) {
+	if len(l.Attributes) > 0 && !c.Knows(5) {
 		return nil, store.ErrUpgrading
 	}
-	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(&next)}, store.Listeners.Put(c.Tx, &next)
+	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(l)}, store.Listeners.Put(c.Tx, l)
 }

@@ -33,9 +33,10 @@ func registerBalancers(r *wire.Registry[*action.Call], n Nodes) {
 	wire.Handle(r, partial(spec("SetIpAddressType", balancer, true), "IPv4"), setIPAddressType)
 }
 
+// findBalancer returns a copy of one of the caller's load balancers.
 func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 	if b := store.LoadBalancers.Get(c, id); b != nil && b.OwnedBy(c.Account, c.Region) {
-		return b, nil
+		return new(*b), nil
 	}
 	if typeOf(id) != "loadbalancer" {
 		return nil, invalid("'%s' is not a valid load balancer ARN", apierr.Clip(id))
@@ -284,11 +285,10 @@ func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttribut
 	if err != nil {
 		return nil, err
 	}
-	next := *b
-	if next.Attributes, err = setAttributes(balancerAttributes[b.Type], "Load balancer", b.Attributes, in.Attributes); err != nil {
+	if b.Attributes, err = setAttributes(balancerAttributes[b.Type], "Load balancer", b.Attributes, in.Attributes); err != nil {
 		return nil, err
 	}
-	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(&next)}, store.LoadBalancers.Put(c.Tx, &next)
+	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(b)}, store.LoadBalancers.Put(c.Tx, b)
 }
 
 func (nodes Nodes) setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsInput) (*elb.SetSecurityGroupsOutput, error) {
@@ -302,20 +302,19 @@ func (nodes Nodes) setSecurityGroups(c *action.Call, in *elb.SetSecurityGroupsIn
 	if len(in.SecurityGroups) == 0 && b.Type == model.BalancerNetwork {
 		return nil, invalid("At least one security group must be specified")
 	}
-	next := *b
-	if next.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
+	if b.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
 	if enforce := in.EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic; enforce != nil {
 		if b.Type != model.BalancerNetwork {
 			return nil, invalid("EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic can be specified only for network load balancers")
 		}
-		next.Attributes = model.Tags(b.Attributes).Clone()
-		next.Attributes[attrPrivateLink] = *enforce
+		b.Attributes = model.Tags(b.Attributes).Clone()
+		b.Attributes[attrPrivateLink] = *enforce
 	}
 	return &elb.SetSecurityGroupsOutput{
-		SecurityGroupIds: next.Groups, EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(next.Attributes[attrPrivateLink]),
-	}, nodes.put(c.Tx, &next)
+		SecurityGroupIds: b.Groups, EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(b.Attributes[attrPrivateLink]),
+	}, nodes.put(c.Tx, b)
 }
 
 func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.SetSubnetsOutput, error) {

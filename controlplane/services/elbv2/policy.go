@@ -38,16 +38,12 @@ func describeSSLPolicies(_ *action.Call, in *elb.DescribeSSLPoliciesInput) (*elb
 }
 
 func describeAccountLimits(*action.Call, *elb.DescribeAccountLimitsInput) (*elb.DescribeAccountLimitsOutput, error) {
-	out := &elb.DescribeAccountLimitsOutput{Limits: []*elb.Limit{}}
-	for _, l := range []struct {
-		name string
-		most int
-	}{
-		{"application-load-balancers", maxBalancers}, {"network-load-balancers", maxBalancers}, {"target-groups", maxGroups}, {"targets-per-application-load-balancer", maxTargets},
-		{"listeners-per-application-load-balancer", maxListeners}, {"listeners-per-network-load-balancer", maxListeners}, {"rules-per-application-load-balancer", maxRules},
-		{"condition-values-per-alb-rule", maxValues}, {"certificates-per-application-load-balancer", maxCertificates},
-	} {
-		out.Limits = append(out.Limits, &elb.Limit{Name: &l.name, Max: new(strconv.Itoa(l.most))})
-	}
-	return out, nil
+	limit := func(name string, most int) *elb.Limit { return &elb.Limit{Name: &name, Max: new(strconv.Itoa(most))} }
+	return &elb.DescribeAccountLimitsOutput{Limits: []*elb.Limit{
+		limit("application-load-balancers", maxBalancers), limit("network-load-balancers", maxBalancers),
+		limit("target-groups", maxGroups), limit("targets-per-application-load-balancer", maxTargets),
+		limit("listeners-per-application-load-balancer", maxListeners), limit("listeners-per-network-load-balancer", maxListeners),
+		limit("rules-per-application-load-balancer", maxRules), limit("condition-values-per-alb-rule", maxValues),
+		limit("certificates-per-application-load-balancer", maxCertificates),
+	}}, nil
 }

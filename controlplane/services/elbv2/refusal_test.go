@@ -62,7 +62,7 @@ func TestLoadBalancerRefusals(t *testing.T) {
 	c.Do(`CreateLoadBalancer {"Name":"holder",` + mapped + `"AllocationId":"$ip"}]}`)
 	for _, x := range []struct{ members, want string }{
 		{`"Type":"gateway","Subnets":["$subnet"]`, "ValidationError: type"},
-		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "ValidationError: ipv4"},
+		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "Unsupported: ipv4"},
 		{`"Type":"network"`, "ValidationError: At least one subnet"},
 		{`"Subnets":["$subnet"],"SubnetMappings":[{"SubnetId":"$subnet"}]`, "ValidationError: not both"},
 		{`"Subnets":["$foreign"]`, "SubnetNotFound"},

@@ -49,9 +49,10 @@ func listenerOf(c *action.Call, rule string) *model.Listener {
 	return l
 }
 
+// findRule returns a copy of one of the caller's rules.
 func findRule(c *action.Call, id string) (*model.ListenerRule, error) {
 	if r := store.ListenerRules.Get(c, id); r != nil && r.OwnedBy(c.Account, c.Region) {
-		return r, nil
+		return new(*r), nil
 	}
 	if listenerOf(c, id) != nil {
 		return nil, apierr.New("OperationNotPermitted", "Default rule '%s' cannot be modified or deleted: change its listener", id)
@@ -218,13 +219,16 @@ func toCondition(r model.RuleCondition) *elb.RuleCondition {
 func toRule(r *model.ListenerRule) *elb.Rule {
 	return &elb.Rule{
 		RuleArn: &r.ID, Priority: new(strconv.Itoa(r.Priority)), IsDefault: new(false),
-		Conditions: kit.Map(r.Conditions, toCondition), Actions: toActions(r.Actions),
+		Conditions: kit.Map(r.Conditions, toCondition), Actions: kit.Map(r.Actions, toAction),
 	}
 }
 
 // toDefault is the rule that a listener itself is.
 func toDefault(l *model.Listener) *elb.Rule {
-	return &elb.Rule{RuleArn: new(defaultRule(l)), Priority: new(defaultOrder), Conditions: []*elb.RuleCondition{}, Actions: toActions(l.Actions), IsDefault: new(true)}
+	return &elb.Rule{
+		RuleArn: new(defaultRule(l)), Priority: new(defaultOrder), IsDefault: new(true),
+		Conditions: []*elb.RuleCondition{}, Actions: kit.Map(l.Actions, toAction),
+	}
 }
 
 // describeRule returns a rule by its ARN, which may be that of a default rule.
@@ -270,19 +274,18 @@ func modifyRule(c *action.Call, in *elb.ModifyRuleInput) (*elb.ModifyRuleOutput,
 	if err != nil {
 		return nil, err
 	}
-	next := *r
 	if in.Conditions != nil {
-		if next.Conditions, err = conditionsOf(in.Conditions); err != nil {
+		if r.Conditions, err = conditionsOf(in.Conditions); err != nil {
 			return nil, err
 		}
 	}
 	if in.Actions != nil {
 		b := store.LoadBalancers.Get(c, store.Listeners.Get(c, r.Listener).Balancer)
-		if next.Actions, err = actionsOf(c, b, in.Actions); err != nil {
+		if r.Actions, err = actionsOf(c, b, in.Actions); err != nil {
 			return nil, err
 		}
 	}
-	return &elb.ModifyRuleOutput{Rules: []*elb.Rule{toRule(&next)}}, store.ListenerRules.Put(c.Tx, &next)
+	return &elb.ModifyRuleOutput{Rules: []*elb.Rule{toRule(r)}}, store.ListenerRules.Put(c.Tx, r)
 }
 
 func deleteRule(c *action.Call, in *elb.DeleteRuleInput) (*elb.DeleteRuleOutput, error) {
@@ -301,12 +304,11 @@ func setRulePriorities(c *action.Call, in *elb.SetRulePrioritiesInput) (*elb.Set
 		if err != nil {
 			return nil, err
 		}
-		next := *r
-		next.Priority = int(ptr.Val(p.Priority))
-		if err := store.ListenerRules.Put(c.Tx, &next); err != nil {
+		r.Priority = int(ptr.Val(p.Priority))
+		if err := store.ListenerRules.Put(c.Tx, r); err != nil {
 			return nil, err
 		}
-		changed = append(changed, &next)
+		changed = append(changed, r)
 	}
 	for _, r := range changed {
 		if err := checkPriority(c, r); err != nil {

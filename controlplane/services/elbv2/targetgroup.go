@@ -35,9 +35,10 @@ func registerGroups(r *wire.Registry[*action.Call]) {
 
 func isHTTP(protocol string) bool { return protocol == "HTTP" || protocol == "HTTPS" }
 
+// findGroup returns a copy of one of the caller's target groups.
 func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
 	if g := store.TargetGroups.Get(c, id); g != nil && g.OwnedBy(c.Account, c.Region) {
-		return g, nil
+		return new(*g), nil
 	}
 	if typeOf(id) != "targetgroup" {
 		return nil, invalid("'%s' is not a valid target group ARN", apierr.Clip(id))
@@ -251,11 +252,10 @@ func modifyTargetGroup(c *action.Call, in *elb.ModifyTargetGroupInput) (*elb.Mod
 	if err != nil {
 		return nil, err
 	}
-	next := *g
-	if next.Check, err = healthCheck(g, g.Check, in); err != nil {
+	if g.Check, err = healthCheck(g, g.Check, in); err != nil {
 		return nil, err
 	}
-	return &elb.ModifyTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, &next)}}, store.TargetGroups.Put(c.Tx, &next)
+	return &elb.ModifyTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, g)}}, store.TargetGroups.Put(c.Tx, g)
 }
 
 // deleteTargetGroup succeeds for one that is gone, too.
@@ -295,12 +295,11 @@ func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttrib
 	if err != nil {
 		return nil, err
 	}
-	next := *g
-	if next.Attributes, err = setAttributes(groupAttributes(g), "Target group", g.Attributes, in.Attributes); err != nil {
+	if g.Attributes, err = setAttributes(groupAttributes(g), "Target group", g.Attributes, in.Attributes); err != nil {
 		return nil, err
 	}
-	if next.Attributes[attrSticky] == "true" && next.Attributes[attrStickyType] == "app_cookie" && next.Attributes[attrStickyCookie] == "" {
+	if g.Attributes[attrSticky] == "true" && g.Attributes[attrStickyType] == "app_cookie" && g.Attributes[attrStickyCookie] == "" {
 		return nil, invalid("A cookie name must be specified for application-based stickiness")
 	}
-	return &elb.ModifyTargetGroupAttributesOutput{Attributes: toGroupAttributes(&next)}, store.TargetGroups.Put(c.Tx, &next)
+	return &elb.ModifyTargetGroupAttributesOutput{Attributes: toGroupAttributes(g)}, store.TargetGroups.Put(c.Tx, g)
 }

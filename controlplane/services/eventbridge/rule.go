@@ -147,11 +147,8 @@ func (a *API) disableRule(c *action.Call, in *events.DisableRuleRequest) (*event
 
 func (a *API) deleteRule(c *action.Call, in *events.DeleteRuleRequest) (*events.DeleteRuleResult, error) {
 	r, err := rule(c, *in.Name, in.EventBusName)
-	if apierr.Is(err, "ResourceNotFoundException") && onDefault(c, in.EventBusName) == nil {
-		return nil, nil // as EventBridge answers
-	}
-	if err != nil {
-		return nil, err
+	if err != nil { // on the default bus, deleting a rule that does not exist succeeds
+		return nil, onDefault(c, in.EventBusName)
 	}
 	if len(r.All()) > 0 {
 		return nil, invalid("Rule can't be deleted since it has targets.")

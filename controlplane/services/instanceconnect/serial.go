@@ -33,8 +33,7 @@ type SerialConsole struct {
 	// Open joins an instance's serial port.
 	Open func(ctx context.Context, instance string) (io.ReadWriteCloser, error)
 
-	mu   sync.Mutex
-	busy map[string]bool // instances whose console somebody has: as on EC2, one at a time
+	busy sync.Map // the ids of the instances whose console is in use: as on EC2, only one session may use it
 }
 
 var errNoKey = errors.New("no such key was sent to the instance's serial console in the last minute")
@@ -142,11 +141,11 @@ func (s *SerialConsole) visit(ctx context.Context, c net.Conn, cfg *ssh.ServerCo
 func (s *SerialConsole) join(ctx context.Context, session ssh.Channel, instance string) {
 	defer session.Close()
 	say := func(text string) { _, _ = io.WriteString(session.Stderr(), text+"\r\n") }
-	if !s.take(instance) {
+	if _, taken := s.busy.LoadOrStore(instance, true); taken {
 		say("somebody else has the serial console of " + instance)
 		return
 	}
-	defer s.release(instance)
+	defer s.busy.Delete(instance)
 	guest, err := s.Open(ctx, instance)
 	if err != nil {
 		say(err.Error())
@@ -158,21 +157,4 @@ func (s *SerialConsole) join(ctx context.Context, session ssh.Channel, instance 
 		_ = guest.Close()
 	}()
 	_, _ = io.Copy(session, guest)
-}
-
-func (s *SerialConsole) take(instance string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.busy == nil {
-		s.busy = map[string]bool{}
-	}
-	free := !s.busy[instance]
-	s.busy[instance] = true
-	return free
-}
-
-func (s *SerialConsole) release(instance string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.busy, instance)
 }

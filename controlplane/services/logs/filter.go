@@ -39,7 +39,7 @@ func withFilter(c *action.Call, group *string, name, text string) (*model.LogGro
 	if !c.Knows(5) {
 		return nil, store.ErrUpgrading
 	}
-	return new(*g), nil
+	return g, nil
 }
 
 // isName reports whether a text can be part of a metric's name.
@@ -163,11 +163,10 @@ func setSubscription(c *action.Call, g *model.LogGroup, name string, add ...mode
 		return apierr.New("LimitExceededException", "A log group has %d subscription filters at most.", maxSubscriptions)
 	}
 	slices.SortFunc(all, func(a, b model.LogSubscription) int { return strings.Compare(a.Name, b.Name) })
-	next := *g
-	if next.Subscriptions, err = json.Marshal(all); err != nil {
+	if g.Subscriptions, err = json.Marshal(all); err != nil {
 		return err
 	}
-	return store.LogGroups.Put(c.Tx, &next)
+	return store.LogGroups.Put(c.Tx, g)
 }
 
 func putSubscriptionFilter(c *action.Call, in *logs.PutSubscriptionFilterRequest) (*logs.PutSubscriptionFilterResult, error) {

@@ -29,10 +29,10 @@ var (
 	retentions = []int64{1, 3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653}
 )
 
-// groupNamed returns the caller's group by the first of some names or ARNs that is given.
+// groupNamed returns a copy of the caller's group, by the first of some names or ARNs that is given.
 func groupNamed(c *action.Call, names ...*string) (*model.LogGroup, error) {
 	if g := store.LogGroups.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, ptr.Val(cmp.Or(names...))))); g != nil {
-		return g, nil
+		return new(*g), nil
 	}
 	return nil, apierr.New("ResourceNotFoundException", "The specified log group does not exist.")
 }
@@ -70,9 +70,8 @@ func setRetention(c *action.Call, name *string, days int) error {
 	if err != nil {
 		return err
 	}
-	next := *g
-	next.Days = days
-	return store.LogGroups.Put(c.Tx, &next)
+	g.Days = days
+	return store.LogGroups.Put(c.Tx, g)
 }
 
 func putRetention(c *action.Call, in *logs.PutRetentionPolicyRequest) (*logs.PutRetentionPolicyResult, error) {

@@ -91,9 +91,10 @@ func conflict(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "ConflictException", format, args...)
 }
 
+// find returns a copy of one of the caller's rules.
 func find(c *action.Call, id string) (*model.RetentionRule, error) {
 	if x := store.RetentionRules.Get(c, id); x != nil && x.OwnedBy(c.Account, c.Region) {
-		return x, nil
+		return new(*x), nil
 	}
 	return nil, apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The retention rule '%.100s' does not exist.", id)
 }
@@ -143,27 +144,18 @@ func unlockDays(x *model.RetentionRule, l *rbin.LockConfiguration) (int, error) 
 	return int(*l.UnlockDelay.UnlockDelayValue), nil
 }
 
-// newID is random, and of the form that Recycle Bin's have.
-func newID() string {
-	var b [idLength]byte
-	_, _ = rand.Read(b[:]) // crypto/rand.Read never fails: it ends the program instead
-	const letters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-	for i := range b {
-		b[i] = letters[int(b[i])%len(letters)]
-	}
-	return string(b[:])
-}
-
 func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleResponse, error) {
 	if *in.ResourceType == model.RetainVolumes && !c.Knows(4) {
 		return nil, store.ErrUpgrading
 	}
-	x := &model.RetentionRule{ID: newID(), Owned: c.Owner(), Description: ptr.Val(in.Description), ResourceType: *in.ResourceType, Created: c.Now()}
+	x := &model.RetentionRule{
+		ID: rand.Text()[:idLength], Owned: c.Owner(), Created: c.Now(),
+		Description: ptr.Val(in.Description), ResourceType: *in.ResourceType, Of: kit.Map(in.ResourceTags, toPair),
+	}
 	var err error
 	if x.Days, err = daysOf(in.RetentionPeriod); err != nil {
 		return nil, err
 	}
-	x.Of = kit.Map(in.ResourceTags, toPair)
 	if x.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
 	}
@@ -245,24 +237,23 @@ func updateRule(c *action.Call, in *rbin.UpdateRuleRequest) (*rbin.UpdateRuleRes
 	if err != nil {
 		return nil, err
 	}
-	next := *x
-	ptr.Assign(&next.Description, in.Description)
+	ptr.Assign(&x.Description, in.Description)
 	if in.ResourceType != nil && *in.ResourceType != x.ResourceType {
 		return nil, invalid("The ResourceType of a rule cannot be changed: make another rule.")
 	}
 	if in.RetentionPeriod != nil {
-		if next.Days, err = daysOf(in.RetentionPeriod); err != nil {
+		if x.Days, err = daysOf(in.RetentionPeriod); err != nil {
 			return nil, err
 		}
 	}
 	if in.ResourceTags != nil {
-		next.Of = kit.Map(in.ResourceTags, toPair)
+		x.Of = kit.Map(in.ResourceTags, toPair)
 	}
-	s := show(c, &next)
+	s := show(c, x)
 	return &rbin.UpdateRuleResponse{
 		Identifier: s.Identifier, RetentionPeriod: s.RetentionPeriod, Description: s.Description, ResourceType: s.ResourceType, ResourceTags: s.ResourceTags,
 		Status: s.Status, LockState: s.LockState, LockEndTime: s.LockEndTime, RuleArn: s.RuleArn,
-	}, store.RetentionRules.Put(c.Tx, &next)
+	}, store.RetentionRules.Put(c.Tx, x)
 }
 
 func deleteRule(c *action.Call, in *rbin.DeleteRuleRequest) (*rbin.DeleteRuleResponse, error) {
@@ -304,13 +295,12 @@ func unlockRule(c *action.Call, in *rbin.UnlockRuleRequest) (*rbin.UnlockRuleRes
 	if state, _ := lockState(x, c.Now()); state != rbin.LockStateLocked {
 		return nil, conflict("The retention rule '%s' is not locked.", x.ID)
 	}
-	next := *x
-	next.Unlocks = c.Now().AddDate(0, 0, x.UnlockDays)
-	s := show(c, &next)
+	x.Unlocks = c.Now().AddDate(0, 0, x.UnlockDays)
+	s := show(c, x)
 	return &rbin.UnlockRuleResponse{
 		Identifier: s.Identifier, RetentionPeriod: s.RetentionPeriod, Description: s.Description, ResourceType: s.ResourceType, ResourceTags: s.ResourceTags,
 		Status: s.Status, LockConfiguration: s.LockConfiguration, LockState: s.LockState, LockEndTime: s.LockEndTime, RuleArn: s.RuleArn,
-	}, store.RetentionRules.Put(c.Tx, &next)
+	}, store.RetentionRules.Put(c.Tx, x)
 }
 
 func toTags(tags model.Tags) []*rbin.Tag {

@@ -25,7 +25,7 @@ func TestRequests(t *testing.T) {
 	c := setup(t)
 	const ask, history = `RequestServiceQuotaIncrease {%s,"DesiredValue":%v}`, `ListRequestedServiceQuotaChangeHistory {%s}`
 	c.Refused("NoSuchResourceException", ask, `"ServiceCode":"ec2","QuotaCode":"L-F678F1CE"`, 10)
-	c.Refused("IllegalArgumentException: ContextId", ask, vpcs+`,"ContextId":"x"`, 10)
+	c.Refused("Unsupported: ContextId", ask, vpcs+`,"ContextId":"x"`, 10)
 	c.Refused("IllegalArgumentException: must be greater", ask, vpcs, 5.5)
 	id := c.Do(ask, vpcs, 6).Get("RequestedQuota.Id")
 	c.Refused("ResourceAlreadyExistsException", ask, vpcs, 7)

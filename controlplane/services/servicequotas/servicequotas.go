@@ -31,26 +31,21 @@ func With(cloud map[string]int) func(*kit.Env) kit.Service {
 
 func (a *API) register(r *kit.Registry) {
 	const of, request = "quota", "quota-request"
-	spec := func(name, resource string) wire.Spec {
-		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource}
+	spec := func(name, resource string, mutates bool) wire.Spec {
+		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource, Mutates: mutates}
 	}
-	changes := func(name, resource string) wire.Spec {
-		s := spec(name, resource)
-		s.Mutates = true
-		return s
-	}
-	wire.Handle(r, spec("ListServices", of), a.listServices)
-	wire.Handle(r, spec("ListServiceQuotas", of), a.listServiceQuotas)
-	wire.Handle(r, spec("GetServiceQuota", of), a.getServiceQuota)
-	wire.Handle(r, spec("ListAWSDefaultServiceQuotas", of), a.listDefaults)
-	wire.Handle(r, spec("GetAWSDefaultServiceQuota", of), a.getDefault)
-	wire.Handle(r, changes("RequestServiceQuotaIncrease", request), a.requestIncrease)
-	wire.Handle(r, spec("GetRequestedServiceQuotaChange", request), a.getRequested)
-	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistory", request), a.listRequested)
-	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistoryByQuota", request), a.listRequestedByQuota)
-	wire.Handle(r, changes("TagResource", of), a.tag)
-	wire.Handle(r, changes("UntagResource", of), a.untag)
-	wire.Handle(r, spec("ListTagsForResource", of), a.listTags)
+	wire.Handle(r, spec("ListServices", of, false), a.listServices)
+	wire.Handle(r, spec("ListServiceQuotas", of, false), a.listServiceQuotas)
+	wire.Handle(r, spec("GetServiceQuota", of, false), a.getServiceQuota)
+	wire.Handle(r, spec("ListAWSDefaultServiceQuotas", of, false), a.listDefaults)
+	wire.Handle(r, spec("GetAWSDefaultServiceQuota", of, false), a.getDefault)
+	wire.Handle(r, spec("RequestServiceQuotaIncrease", request, true), a.requestIncrease)
+	wire.Handle(r, spec("GetRequestedServiceQuotaChange", request, false), a.getRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistory", request, false), a.listRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistoryByQuota", request, false), a.listRequestedByQuota)
+	wire.Handle(r, spec("TagResource", of, true), a.tag)
+	wire.Handle(r, spec("UntagResource", of, true), a.untag)
+	wire.Handle(r, spec("ListTagsForResource", of, false), a.listTags)
 	r.ResourcesOf("servicequotas", a.resources)
 }
 

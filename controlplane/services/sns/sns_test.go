@@ -31,7 +31,7 @@ func TestCreateTopic(t *testing.T) {
 	for _, name := range []string{"a.fifo", "a:b", "a b", strings.Repeat("x", 257)} {
 		c.Refused("InvalidParameter: Topic Name", `CreateTopic {"Name":%q}`, name)
 	}
-	c.Refused("InvalidParameter: DataProtectionPolicy", `CreateTopic {"Name":"a","DataProtectionPolicy":"{}"}`)
+	c.Refused("Unsupported: DataProtectionPolicy", `CreateTopic {"Name":"a","DataProtectionPolicy":"{}"}`)
 
 	c.Do(setAttribute, "DisplayName", "Alerts")
 	c.Do(setAttribute, "Policy", "{}")
@@ -111,13 +111,13 @@ func TestMailNeedsConfirmation(t *testing.T) {
 func TestPublishRefusals(t *testing.T) {
 	c := setup(t, false)
 	c.Refused("InvalidParameter: TopicArn", `Publish {"Message":"m"}`)
+	c.Refused("Unsupported: PhoneNumber", publish, `"Message":"m","PhoneNumber":"+1"`)
+	c.Refused("Unsupported: MessageDeduplicationId", publish, `"Message":"m","MessageDeduplicationId":"d"`)
 	for members, want := range map[string]string{
-		`"Message":"m","PhoneNumber":"+1"`:                           "PhoneNumber",
-		`"Message":""`:                                               "bytes",
+		`"Message":""`: "bytes",
 		`"Message":"` + strings.Repeat("x", 256<<10+1) + `"`:         "bytes",
 		`"Message":"m","Subject":"a\nb"`:                             "Subject",
 		`"Message":"m","Subject":"` + strings.Repeat("x", 101) + `"`: "Subject",
-		`"Message":"m","MessageDeduplicationId":"d"`:                 "MessageDeduplicationId",
 		`"Message":"m","MessageStructure":"json"`:                    "Structure",
 		`"Message":"{\"http\":\"m\"}","MessageStructure":"json"`:     "default",
 	} {
