@@ -90,7 +90,7 @@ func TestResolvingNeedsGetParameters(t *testing.T) {
 	)
 	user := c.User(allowEC2)
 	for _, name := range []string{"/app/image", "/app/image:1", "$arn/app/image", "/app/missing"} {
-		user.Refused("InvalidParameterValue: ssm:GetParameters", launch, name)
+		user.Refused("UnauthorizedOperation: ssm:GetParameters", launch, name)
 	}
 	user.Do(launch, public).Want("Instances.0.ImageId", servicetest.Image)
 
