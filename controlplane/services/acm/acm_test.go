@@ -105,7 +105,7 @@ func TestListCertificates(t *testing.T) {
 	token := c.Do(`ListCertificates {"MaxItems":1}`).Want("CertificateSummaryList.#", "1").Get("NextToken")
 	c.Do(`ListCertificates {"NextToken":%q}`, token).Want("CertificateSummaryList.#", "1").Want("NextToken", "")
 	c.Root(servicetest.Operator, servicetest.Region).Refused("InvalidArgsException", `ListCertificates {"NextToken":%q}`, token)
-	c.Refused("ValidationException", `ListCertificates {"SortBy":"CREATED_AT"}`)
+	c.Refused("Unsupported: SortBy", `ListCertificates {"SortBy":"CREATED_AT"}`)
 }
 
 func TestTags(t *testing.T) {
@@ -134,4 +134,11 @@ func TestPolicies(t *testing.T) {
 	importer := c.User(kit.AllowAll("acm:ImportCertificate"))
 	importer.Denied(importWith, `"Tags":[{"Key":"a"}]`)
 	importer.Do(`ImportCertificate {"Certificate":"$cert","PrivateKey":"$key"}`)
+}
+
+func TestListByKeyPairOrigin(t *testing.T) {
+	c := setup(t)
+	const list = `ListCertificates {"CertificateKeyPairOrigins":[%s]}`
+	c.Do(list, `"ACME","CUSTOMER_PROVIDED"`).Want("CertificateSummaryList.0.CertificateKeyPairOrigin", "CUSTOMER_PROVIDED")
+	c.Do(list, `"ACME","AWS_MANAGED"`).Want("CertificateSummaryList.#", "0")
 }

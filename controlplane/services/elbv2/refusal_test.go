@@ -62,7 +62,7 @@ func TestLoadBalancerRefusals(t *testing.T) {
 	c.Do(`CreateLoadBalancer {"Name":"holder",` + mapped + `"AllocationId":"$ip"}]}`)
 	for _, x := range []struct{ members, want string }{
 		{`"Type":"gateway","Subnets":["$subnet"]`, "ValidationError: type"},
-		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "ValidationError: ipv4"},
+		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "Unsupported: ipv4"},
 		{`"Type":"network"`, "ValidationError: At least one subnet"},
 		{`"Subnets":["$subnet"],"SubnetMappings":[{"SubnetId":"$subnet"}]`, "ValidationError: not both"},
 		{`"Subnets":["$foreign"]`, "SubnetNotFound"},
@@ -265,4 +265,11 @@ func TestOtherAccountsAndRegionsFindNothing(t *testing.T) {
 		other.Do(`DescribeTargetGroups {}`).Want("TargetGroups.#", "0")
 	}
 	c.Do(`DescribeLoadBalancers {}`).Want("LoadBalancers.#", "2")
+}
+
+// Terraform sends ResetTransforms with each change of a rule that has no transforms.
+func TestModifyRuleAcceptsResetTransforms(t *testing.T) {
+	c := setup(t)
+	c.Do(`ModifyRule {"RuleArn":"$rule","ResetTransforms":true,"Conditions":[{"Field":"path-pattern","Values":["/new"]}]}`).
+		Want("Rules.0.Conditions.0.Values.0", "/new").Want("Rules.0.Actions.0.TargetGroupArn", c.Vars["web"])
 }

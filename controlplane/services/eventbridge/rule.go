@@ -121,14 +121,7 @@ func (a *API) listRules(c *action.Call, in *events.ListRulesRequest) (*events.Li
 	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, rules(c, "ListRules", func(r *model.EventRule) bool {
 		return strings.HasPrefix(r.Name, ptr.Val(in.NamePrefix))
 	}))
-	if err != nil {
-		return nil, err
-	}
-	out := &events.ListRulesResponse{Rules: []*events.Rule{}, NextToken: next}
-	for _, r := range found {
-		out.Rules = append(out.Rules, show(r))
-	}
-	return out, nil
+	return &events.ListRulesResponse{Rules: kit.Map(found, show), NextToken: next}, err
 }
 
 // setEnabled enables or disables a rule.
@@ -154,11 +147,8 @@ func (a *API) disableRule(c *action.Call, in *events.DisableRuleRequest) (*event
 
 func (a *API) deleteRule(c *action.Call, in *events.DeleteRuleRequest) (*events.DeleteRuleResult, error) {
 	r, err := rule(c, *in.Name, in.EventBusName)
-	if apierr.Is(err, "ResourceNotFoundException") && onDefault(c, in.EventBusName) == nil {
-		return nil, nil // as EventBridge answers
-	}
-	if err != nil {
-		return nil, err
+	if err != nil { // on the default bus, deleting a rule that does not exist succeeds
+		return nil, onDefault(c, in.EventBusName)
 	}
 	if len(r.All()) > 0 {
 		return nil, invalid("Rule can't be deleted since it has targets.")

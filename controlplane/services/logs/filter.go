@@ -39,7 +39,7 @@ func withFilter(c *action.Call, group *string, name, text string) (*model.LogGro
 	if !c.Knows(5) {
 		return nil, store.ErrUpgrading
 	}
-	return new(*g), nil
+	return g, nil
 }
 
 // isName reports whether a text can be part of a metric's name.
@@ -119,10 +119,7 @@ func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest
 }
 
 func toMetricFilter(g *model.LogGroup, f model.MetricFilter) *logs.MetricFilter {
-	t := &logs.MetricTransformation{MetricName: &f.Metric.Name, MetricNamespace: &f.Metric.Namespace, MetricValue: &f.Value}
-	if f.Unit != "" {
-		t.Unit = &f.Unit
-	}
+	t := &logs.MetricTransformation{MetricName: &f.Metric.Name, MetricNamespace: &f.Metric.Namespace, MetricValue: &f.Value, Unit: ptr.NonZero(f.Unit)}
 	if f.HasDefault {
 		t.DefaultValue = &f.Default
 	}
@@ -139,9 +136,6 @@ func testMetricFilter(_ *action.Call, in *logs.TestMetricFilterRequest) (*logs.T
 	p, err := parsePattern(*in.FilterPattern)
 	if err != nil {
 		return nil, invalid("Invalid filter pattern: %s.", err)
-	}
-	if len(in.LogEventMessages) > 50 {
-		return nil, invalid("A test has 50 messages at most.")
 	}
 	out := &logs.TestMetricFilterResponse{Matches: []*logs.MetricFilterMatchRecord{}}
 	for n, message := range in.LogEventMessages {
@@ -169,11 +163,10 @@ func setSubscription(c *action.Call, g *model.LogGroup, name string, add ...mode
 		return apierr.New("LimitExceededException", "A log group has %d subscription filters at most.", maxSubscriptions)
 	}
 	slices.SortFunc(all, func(a, b model.LogSubscription) int { return strings.Compare(a.Name, b.Name) })
-	next := *g
-	if next.Subscriptions, err = json.Marshal(all); err != nil {
+	if g.Subscriptions, err = json.Marshal(all); err != nil {
 		return err
 	}
-	return store.LogGroups.Put(c.Tx, &next)
+	return store.LogGroups.Put(c.Tx, g)
 }
 
 func putSubscriptionFilter(c *action.Call, in *logs.PutSubscriptionFilterRequest) (*logs.PutSubscriptionFilterResult, error) {

@@ -118,9 +118,7 @@ type ExtendedKeyUsage struct {
 
 // Filters is the structure of that name in the model.
 type Filters struct {
-	ExtendedKeyUsage []string
-	KeyUsage         []string
-	KeyTypes         []string
+	KeyTypes []string
 }
 
 // GetCertificateRequest is the structure of that name in the model.
@@ -161,12 +159,12 @@ type KeyUsage struct {
 
 // ListCertificatesRequest is the structure of that name in the model.
 type ListCertificatesRequest struct {
-	CertificateStatuses []string
-	Includes            *Filters
-	NextToken           *string
-	MaxItems            *int64
-	SortBy              *string
-	SortOrder           *string
+	CertificateStatuses       []string
+	CertificateKeyPairOrigins []string
+	Includes                  *Filters
+	NextToken                 *string
+	MaxItems                  *int64
+	SortOrder                 *string
 }
 
 // ListCertificatesResponse is the structure of that name in the model.
