@@ -31,47 +31,34 @@ func With(cloud map[string]int) func(*kit.Env) kit.Service {
 
 func (a *API) register(r *kit.Registry) {
 	const of, request = "quota", "quota-request"
-	spec := func(name, resource string) wire.Spec {
-		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource}
+	spec := func(name, resource string, mutates bool) wire.Spec {
+		return wire.Spec{Service: "servicequotas", Name: name, Resource: resource, Mutates: mutates}
 	}
-	changes := func(name, resource string) wire.Spec {
-		s := spec(name, resource)
-		s.Mutates = true
-		return s
-	}
-	wire.Handle(r, spec("ListServices", of), a.listServices)
-	wire.Handle(r, spec("ListServiceQuotas", of), a.listServiceQuotas)
-	wire.Handle(r, spec("GetServiceQuota", of), a.getServiceQuota)
-	wire.Handle(r, spec("ListAWSDefaultServiceQuotas", of), a.listDefaults)
-	wire.Handle(r, spec("GetAWSDefaultServiceQuota", of), a.getDefault)
-	wire.Handle(r, changes("RequestServiceQuotaIncrease", request), a.requestIncrease)
-	wire.Handle(r, spec("GetRequestedServiceQuotaChange", request), a.getRequested)
-	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistory", request), a.listRequested)
-	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistoryByQuota", request), a.listRequestedByQuota)
-	wire.Handle(r, changes("TagResource", of), a.tag)
-	wire.Handle(r, changes("UntagResource", of), a.untag)
-	wire.Handle(r, spec("ListTagsForResource", of), a.listTags)
+	wire.Handle(r, spec("ListServices", of, false), a.listServices)
+	wire.Handle(r, spec("ListServiceQuotas", of, false), a.listServiceQuotas)
+	wire.Handle(r, spec("GetServiceQuota", of, false), a.getServiceQuota)
+	wire.Handle(r, spec("ListAWSDefaultServiceQuotas", of, false), a.listDefaults)
+	wire.Handle(r, spec("GetAWSDefaultServiceQuota", of, false), a.getDefault)
+	wire.Handle(r, spec("RequestServiceQuotaIncrease", request, true), a.requestIncrease)
+	wire.Handle(r, spec("GetRequestedServiceQuotaChange", request, false), a.getRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistory", request, false), a.listRequested)
+	wire.Handle(r, spec("ListRequestedServiceQuotaChangeHistoryByQuota", request, false), a.listRequestedByQuota)
+	wire.Handle(r, spec("TagResource", of, true), a.tag)
+	wire.Handle(r, spec("UntagResource", of, true), a.untag)
+	wire.Handle(r, spec("ListTagsForResource", of, false), a.listTags)
 	r.ResourcesOf("servicequotas", a.resources)
 }
 
 // resources says which quota a request is about.
-func (a *API) resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
-	var q *quota.Quota // the handler reports one that does not exist
-	switch in := in.(type) {
-	case *servicequotas.GetServiceQuotaRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.RequestServiceQuotaIncreaseRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.ListRequestedServiceQuotaChangeHistoryByQuotaRequest:
-		q, _ = a.find(*in.ServiceCode, *in.QuotaCode)
-	case *servicequotas.TagResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
-	case *servicequotas.UntagResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
-	case *servicequotas.ListTagsForResourceRequest:
-		q, _ = a.byARN(c, *in.ResourceARN)
+func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resource {
+	if name == "GetAWSDefaultServiceQuota" || name == "ListServiceQuotas" {
+		return nil // they have a QuotaCode, but AWS authorizes them on all resources
 	}
-	if q == nil {
+	q, _ := a.find(kit.Member(in, "ServiceCode"), kit.Member(in, "QuotaCode"))
+	if tagged := kit.Member(in, "ResourceARN"); tagged != "" {
+		q, _ = a.byARN(c, tagged)
+	}
+	if q == nil { // the handler reports a quota that does not exist
 		return nil
 	}
 	return []wire.Resource{wire.Resource{ARN: quotaARN(c, q)}.With("servicequotas:service", q.Service())}
@@ -127,9 +114,8 @@ func quotaARN(c *action.Call, q *quota.Quota) string {
 
 // show is a quota with a limit, as the service answers.
 func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
-	out := &servicequotas.ServiceQuota{
+	return &servicequotas.ServiceQuota{
 		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
 		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
-	return out
 }
