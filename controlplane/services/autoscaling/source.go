@@ -136,7 +136,7 @@ func emptiestSubnet(r store.Reader, g *model.ScalingGroup, zone string) string {
 // place sets a request's placement group, and its subnet or zone.
 func place(g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet string) {
 	in.Placement = cmp.Or(in.Placement, new(gen.Placement))
-	in.Placement.AvailabilityZone = nil
+	in.Placement.AvailabilityZone, in.Placement.AvailabilityZoneId = nil, nil
 	if g.PlacementGroup != "" {
 		in.Placement.GroupName = &g.PlacementGroup
 	}
