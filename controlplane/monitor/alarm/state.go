@@ -3,10 +3,10 @@ package alarm
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
 )
 
 // Actions are what alarms may do, by the service that their ARNs name: "autoscaling" of arn:aws:autoscaling:... Services add
@@ -44,9 +44,12 @@ func (x *Actions) Add(service string, a Action) {
 	x.of[service] = a
 }
 
-func serviceOf(target string) string {
-	a, _ := arn.Parse(target)
-	return a.Service
+// serviceOf is more lenient than arn.Parse, because stored alarms may name another partition.
+func serviceOf(arn string) string {
+	if parts := strings.SplitN(arn, ":", 4); len(parts) == 4 && parts[0] == "arn" {
+		return parts[2]
+	}
+	return ""
 }
 
 // NeedsPermission reports whether an action is more than a notification.

@@ -83,20 +83,6 @@ func (a *API) fleetLaunch(c *action.Call, o fleetOption, spot bool) (*launch, er
 	return l, err
 }
 
-// fleetAccess adds what a fleet's launches will be about.
-func (a *API) fleetAccess(r *accessOf, options []fleetOption) {
-	for _, o := range options[:min(len(options), maxOverrides)] {
-		if l, err := a.fleetLaunch(r.Call, o, false); err == nil { // else the action says so
-			a.laterAccess(r, "ec2:RunInstances", l.in)
-		}
-	}
-	for _, kind := range []string{"instance", "volume", "network-interface"} {
-		if slices.ContainsFunc(r.tags, func(s *gen.TagSpecification) bool { return ptr.Val(s.ResourceType) == kind }) {
-			r.makes(kind, nil)
-		}
-	}
-}
-
 // fleetTarget returns the capacity that a fleet wants of a market.
 func fleetTarget(in *gen.CreateFleetRequest, spot bool) float64 {
 	s := in.TargetCapacitySpecification
@@ -147,7 +133,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 					l.tags[kind] = l.tags[kind].Clone()
 					maps.Copy(l.tags[kind], tags[kind])
 				}
-				err = a.checkFleetLaunch(c, l)
+				err = a.checkFleetLaunch(c, l, in.TagSpecifications)
 			}
 			if err == nil {
 				place, err = a.placeLaunch(c, l)

@@ -2,8 +2,6 @@ package ec2
 
 import (
 	"context"
-	"maps"
-	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -38,22 +36,12 @@ func (a *API) delegateFleet(c *action.Call, f *model.Fleet) (err error) {
 }
 
 // checkFleetLaunch returns an error unless the caller may run a fleet's launch, with the tags that the fleet adds.
-func (a *API) checkFleetLaunch(c *action.Call, l *launch) error {
-	if c.Identity.IsRoot() {
-		return nil
-	}
-	in := *l.in
-	in.TagSpecifications = nil
-	for _, kind := range slices.Sorted(maps.Keys(l.tags)) {
-		if own := userTagsOf(l.tags[kind]); len(own) > 0 {
-			in.TagSpecifications = append(in.TagSpecifications, &gen.TagSpecification{ResourceType: &kind, Tags: resource.ToTags(own)})
-		}
-	}
-	// A request that cannot be resolved has no condition keys, and would be authorized too leniently.
-	if _, err := a.resolve(c, &in); err != nil {
-		return err
-	}
-	return a.env.Check(c, "ec2:RunInstances", &in)
+func (a *API) checkFleetLaunch(c *action.Call, l *launch, tags []*gen.TagSpecification) error {
+	return a.env.Access.Authorize(c, wire.Access{Action: "ec2:RunInstances", Resources: func() []wire.Resource {
+		r := &accessOf{Call: c, api: a, name: "RunInstances", tags: tags}
+		r.launch(l)
+		return a.env.Registry.WithResourceTags(c, r.out)
+	}})
 }
 
 // checkSpotLaunch returns an error unless the caller may run a Spot request's launch by one of the two actions that

@@ -153,17 +153,6 @@ func (a *API) resolveLater(c *action.Call, in *gen.RunInstancesRequest) (*launch
 	return a.resolve(c, in)
 }
 
-// laterAccess adds what such a launch is about. It is checked now, so that the caller gets the refusal at once.
-func (a *API) laterAccess(r *accessOf, as string, in *gen.RunInstancesRequest) {
-	if checkRunInstances(in) != nil {
-		return // the action says so
-	}
-	for _, res := range a.resources(r.Call, "RunInstances", in) {
-		res.Action = cmp.Or(res.Action, as)
-		r.out = append(r.out, res)
-	}
-}
-
 func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (*gen.RequestSpotInstancesResult, error) {
 	n := int(ptr.Or(in.InstanceCount, 1))
 	switch {
