@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // FromStore finds access keys in the rows of a store. It reads what is here, without
@@ -21,9 +22,9 @@ func FromStore(db store.DB) Lookup {
 		if store.Closed(k.Secret) {
 			return nil, fmt.Errorf("the secret of %s cannot be opened: the key file lacks the key that sealed it", k.ID)
 		}
-		key := &Key{Secret: k.Secret, Until: k.Until, Account: k.Account, ARN: "arn:aws:iam::" + k.Account + ":user/" + k.User, UserID: k.User}
+		key := &Key{Secret: k.Secret, Until: k.Until, Account: k.Account, ARN: arn.IAM(k.Account, "user/"+k.User), UserID: k.User}
 		if k.User == "root" {
-			key.ARN, key.UserID = "arn:aws:iam::"+k.Account+":root", k.Account
+			key.ARN, key.UserID = arn.Root(k.Account), k.Account
 		}
 		return key, nil
 	}

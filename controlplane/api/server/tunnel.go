@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Tunnels are how Amazon's client reaches a guest by an instance connect endpoint: a WebSocket at a presigned URL, whose
@@ -149,7 +150,7 @@ func (c *exchange) openTunnel() (want wanted, guest io.ReadWriteCloser, err erro
 	if e != nil && (e.Account != c.who.Account || e.Region != c.who.Region) {
 		e = nil
 	}
-	about := wire.Resource{ARN: "arn:aws:ec2:" + c.who.Region + ":" + c.who.Account + ":instance-connect-endpoint/" + want.endpoint, Keys: map[string][]string{
+	about := wire.Resource{ARN: arn.Of("ec2", c.who.Region, c.who.Account, "instance-connect-endpoint/"+want.endpoint), Keys: map[string][]string{
 		tunnelService + ":remotePort": {strconv.Itoa(int(want.to.Port()))}, tunnelService + ":privateIpAddress": {want.to.Addr().String()},
 		tunnelService + ":maxTunnelDuration": {strconv.Itoa(int(want.lasts.Seconds()))},
 	}}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Call is a call as the front leaves it: what becomes a record is worked out later.
@@ -135,7 +136,7 @@ func identityOf(who *action.Identity) UserIdentity {
 		out.Type, out.Principal, out.Name = "AssumedRole", s.Role+":"+s.Name, s.Name
 		i := &out.Session.Issuer
 		i.Type, i.Principal, i.Account, i.Name = "Role", s.Role, who.Account, s.RoleName
-		i.ARN = "arn:aws:iam::" + who.Account + ":role/" + s.RoleName
+		i.ARN = arn.IAM(who.Account, "role/"+s.RoleName)
 	}
 	return out
 }

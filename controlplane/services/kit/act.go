@@ -147,8 +147,8 @@ func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Actio
 	return a, e.Access.Authorize(c, wire.Access{Action: of.Action(name), Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) }})
 }
 
-// Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. It is the only way for one
-// service to call another. c is the client's call, or one from ActFor.
+// Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. Services call each
+// other through it. c is the client's call, or one from ActFor. The request is not decoded, so it must be well-formed.
 func (e *Env) Run(c *action.Call, name string, in wire.Input) (wire.Output, error) {
 	a, err := e.authorize(c, name, in)
 	if err != nil {
