@@ -12,8 +12,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// otherKeys are set although no registered action documents them: they belong to permissions such as iam:PassRole.
-var otherKeys = []string{"iam:PassedToService", "iam:AssociatedResourceArn"}
+// otherKeys are set although no registered action documents them: they belong to iam:PassRole and to OpenTunnel.
+var otherKeys = []string{
+	"iam:PassedToService", "iam:AssociatedResourceArn",
+	"ec2-instance-connect:remotePort", "ec2-instance-connect:privateIpAddress", "ec2-instance-connect:maxTunnelDuration",
+}
 
 // keyCatalog knows which condition keys Mica sets.
 type keyCatalog struct {

@@ -242,7 +242,9 @@ func TestDeletesWithDependents(t *testing.T) {
 	c.fails("DependencyViolation", "", "DeleteRouteTable", "RouteTableId", *c.mainTable(v).RouteTableId)
 	g := *ok[gen.CreateSecurityGroupResult](c, "CreateSecurityGroup", "GroupName", "web", "GroupDescription", "web", "VpcId", v).GroupId
 	kept("a security group")
-	ok[gen.DeleteSecurityGroupResult](c, "DeleteSecurityGroup", "GroupId", g)
+	if out := ok[gen.DeleteSecurityGroupResult](c, "DeleteSecurityGroup", "GroupId", g); out.Return == nil || !*out.Return || *out.GroupId != g {
+		t.Errorf("DeleteSecurityGroup answered %+v, and clients expect true and the group's id", out)
+	}
 	gateway := c.gatewayOf(v)
 	kept("an internet gateway")
 	c.fails("DependencyViolation", "The internetGateway '"+gateway+"' has dependencies", "DeleteInternetGateway", "InternetGatewayId", gateway)

@@ -100,7 +100,7 @@ func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupReq
 			return nil, apierr.New("DependencyViolation", "resource %s has a dependent object", g.ID)
 		}
 	}
-	return &gen.DeleteSecurityGroupResult{}, deleteGroup(c, g)
+	return &gen.DeleteSecurityGroupResult{Return: new(true), GroupId: &g.ID}, deleteGroup(c, g)
 }
 
 // deleteGroup deletes a group with its rules.
