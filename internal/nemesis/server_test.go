@@ -209,7 +209,7 @@ type anyone struct{}
 func (anyone) Head(*http.Request) (string, error) { return "", nil }
 
 func (anyone) Authenticate(*http.Request, []byte) (action.Identity, error) {
-	return action.Identity{Account: account, User: "root", AccessKey: "key", Region: region, Service: "ec2"}, nil
+	return action.Identity{Account: account, User: "root", Region: region, Service: "ec2"}, nil
 }
 
 // forwarded marks a request that a follower has passed on: it goes no further.
