@@ -232,7 +232,7 @@ func TestDeleteTags(t *testing.T) {
 		{"by key and value", []*gen.Tag{tag("a", "1")}, "aws:system=x b=", ""},
 		{"another value stays", []*gen.Tag{tag("a", "2")}, "a=1 aws:system=x b=", ""},
 		{"an empty value is a value", []*gen.Tag{tag("a", ""), tag("b", "")}, "a=1 aws:system=x", ""},
-		{"a key that is not there", []*gen.Tag{{Key: new("c")}}, "a=1 aws:system=x b=", ""},
+		{"a key that does not exist", []*gen.Tag{{Key: new("c")}}, "a=1 aws:system=x b=", ""},
 		{"all but the system's", nil, "aws:system=x", ""},
 		{"the system's", []*gen.Tag{{Key: new("aws:system")}}, "a=1 aws:system=x b=", "InvalidParameterValue"},
 		{"no key", []*gen.Tag{{}}, "a=1 aws:system=x b=", "MissingParameter"},

@@ -60,7 +60,7 @@ func partial(s wire.Spec, what string) wire.Spec {
 
 func invalid(format string, args ...any) error { return apierr.New("ValidationError", format, args...) }
 
-// notFound is how ELB says that something is not there.
+// notFound returns ELB's error for a resource that does not exist.
 func notFound(code, what string) error { return apierr.New(code, "%s not found", what) }
 
 // findAll returns the rows that a request names, or the error for the first one that does not exist.

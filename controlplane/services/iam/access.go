@@ -30,8 +30,7 @@ type Access struct {
 // editions say which state the policies that are kept were made of.
 type editions struct{ identities, managed store.Edition }
 
-// wanted is what policies are kept by. A session with policies of its own has their
-// texts in it.
+// wanted is the key of the policy cache. It includes the texts of a session's policies.
 type wanted struct{ identity, session, action string }
 
 // cachedPolicies bounds what is kept, which begins again then.

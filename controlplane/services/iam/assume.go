@@ -117,7 +117,7 @@ func CheckSession(c *action.Call, account, document string, arns []string) error
 	}
 	for _, arn := range arns {
 		if policyNamed(c.Tx, account, arn) == nil {
-			return apierr.New("ValidationError", "The policy %s is not there.", arn)
+			return apierr.New("ValidationError", "The policy %s does not exist.", arn)
 		}
 	}
 	return nil

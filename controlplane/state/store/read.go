@@ -39,7 +39,7 @@ type Edition struct{ rows tree.Tree }
 // other's.
 func (t *Table[R]) Edition(r Reader) Edition { return Edition{r.frozen(t.slot)} }
 
-// frozen returns a tree that later writes leave alone. A batch otherwise changes its own nodes in place.
+// frozen returns a tree that later writes do not change. A batch otherwise changes its own nodes in place.
 func (v View) frozen(slot int) tree.Tree {
 	if v.work != nil && v.work.edits[slot] != nil {
 		return v.work.edits[slot].Tree()

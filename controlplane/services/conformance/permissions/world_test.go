@@ -172,7 +172,7 @@ func (w *world) value(action, member string) (string, bool) {
 	return "", false
 }
 
-// eachService runs a test for each service, in a world of its own, with the service's actions.
+// eachService runs a test for each service, with the service's actions and a new world.
 func eachService(t *testing.T, test func(t *testing.T, w *world, s kit.Service, actions []*wire.Action[*action.Call])) {
 	for _, s := range services.New(services.Config{}).Services {
 		t.Run(s.API.Name, func(t *testing.T) {
