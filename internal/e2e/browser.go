@@ -130,6 +130,7 @@ func (b *Browser) Accessible(axe, path string) {
 	b.m.t.Helper()
 	b.Do(chromedp.Navigate(b.At(path)), chromedp.Poll(`document.querySelector("h1") !== null`, nil), chromedp.Sleep(500*time.Millisecond))
 	b.accessible(axe, path)
+	b.saveShots("page " + path)
 }
 
 // accessible is Accessible for what the browser shows now. path names it in errors.

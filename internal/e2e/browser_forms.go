@@ -130,6 +130,12 @@ func (b *Browser) Inspect(name string) {
 		testkit.Skip(b.m.t, "needs axe-core, which make check installs")
 	}
 	b.accessible(string(axe), name)
+	b.saveShots(name)
+}
+
+// saveShots saves what the browser shows in light, dark and phone width, if MICA_SHOTS names a directory.
+func (b *Browser) saveShots(name string) {
+	b.m.t.Helper()
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
 		file := filepath.Join(dir, strings.Trim(notInFileName.ReplaceAllString(strings.ToLower(name), "-"), "-"))
 		b.Shot(file+".dark.png", 1280, 900, true)
