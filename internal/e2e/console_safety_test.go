@@ -84,7 +84,7 @@ func TestConsoleSafety(t *testing.T) {
 	for _, path := range []string{"/", "/instances", "/network"} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("is not authorized to perform: ec2:DescribeInstances")
-		b.lacks("0 instances", "No problems", "0 matches", "No instances yet")
+		b.lacks("0 instances", "No failures", "0 matches", "No instances yet")
 		b.fitsPhone()
 	}
 	for _, s := range b.Trouble {
@@ -180,7 +180,7 @@ func (b *Browser) checkFailedSnapshot(id string) {
 	for _, path := range []string{"/", "/storage", "/instances/" + id} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("the repository does not exist")
-		b.lacks("No problems", "Snapshot in progress")
+		b.lacks("No failures", "Snapshot in progress")
 		b.fitsPhone()
 	}
 	b.Click("Restore as a new volume…")

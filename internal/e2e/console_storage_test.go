@@ -150,7 +150,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	o.snapshotInstance()
 	o.ClickInRow("before upgrade", "Roll back…")
 	o.Submit()
-	o.jobEnds("web was not changed: StopInstances")
+	o.jobEnds("web was not changed: it has stop protection")
 	o.Inspect("instance after a failed rollback")
 
 	o.SignOut()

@@ -154,7 +154,10 @@ func (a attempt) stop(ctx context.Context) error {
 		return fmt.Errorf("%s was started after the rollback was planned", i.name())
 	}
 	a.step("Stopping %s", i.name())
-	if err := a.EC2(ctx, "StopInstances", nil, "InstanceId.1", i.ID); err != nil {
+	switch err := a.EC2(ctx, "StopInstances", nil, "InstanceId.1", i.ID); {
+	case apierr.Is(err, "OperationNotPermitted"):
+		return errors.New("it has stop protection; turn that off and try again")
+	case err != nil:
 		return err
 	}
 	if i, err = a.owned(ctx); err == nil && i.State != stopped {

@@ -136,7 +136,7 @@ func setSpotStatus(tx *store.Tx, r *model.SpotRequest, state, code, message stri
 		return nil
 	}
 	r.State, r.Code, r.Updated = state, code, tx.Now()
-	r.Message = cmp.Or(message, "The Spot request's status is: "+strings.ReplaceAll(code, "-", " ")+".")
+	r.Message = cmp.Or(message, "The Spot request's status is "+strings.ReplaceAll(code, "-", " ")+".")
 	return store.SpotRequests.Put(tx, new(*r))
 }
 

@@ -28,7 +28,7 @@ export const states = { running: "running", pending: "starting", stopping: "stop
 
 export const words = {
   places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", images: "Images", scaling: "Scaling", monitoring: "Monitoring", access: "Access", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
-  find: "Search by name, ID, address, tag or action",
+  find: "Search by name, ID or tag",
   launch: "Launch",
   same: "Equivalent command",
   did: "Last action",
@@ -74,7 +74,7 @@ export const words = {
   },
   ended: { title: "Your session has expired", text: "Sign in again to continue. Your unsaved input is kept.", go: "Continue" },
   home: {
-    well: "No problems",
+    well: "No failures",
     wrong: (n: number) => `${plural(n, "problem")} ${n === 1 ? "needs" : "need"} attention`,
     sum: (n: number, hosts: number) => `${plural(n, "instance")} running${hosts > 0 ? ` on ${plural(hosts, "host")}` : ""}`,
     elsewhere: (n: number) => `${count(n)} of them in other accounts`,
@@ -123,7 +123,7 @@ export const words = {
     looking: "Searching…",
     none: "No resource has a matching ID, name, address or tag.",
     more: (n: number) => `${plural(n, "more result")}. Add a search term to narrow the list.`,
-    asFleet: (n: number) => `View ${plural(n, "match", "matches")} in all accounts`,
+    asFleet: (n: number) => `View ${plural(n, "instance")} in all accounts`,
     asList: (n: number) => `View ${plural(n, "instance")} as a list`,
     kinds: {
       instance: "instance", host: "host", account: "account", volume: "volume", snapshot: "snapshot", image: "image", template: "launch template", vpc: "VPC", subnet: "subnet", group: "security group", acl: "network ACL",
@@ -428,7 +428,7 @@ export const words = {
     drains: (move: number, stop: number, zone: string) => [
       "The host will accept no new instances.",
       move + stop === 0 ? "No instances run on it." : `${plural(move, "instance")} will migrate, and ${count(stop)} may be stopped.`,
-      move + stop === 0 ? "" : `This is an estimate from the free memory of the other available hosts in ${zone}. Any instance that cannot migrate is stopped, and stays stopped until you start it.`,
+      move + stop === 0 ? "" : `This is an estimate from the memory that is free elsewhere in ${zone}. Any instance that cannot migrate is stopped, and stays stopped until you start it.`,
     ].join(" "),
     cordon: "Cordon",
     uncordon: "Uncordon",

@@ -54,9 +54,9 @@ function Template({ order, save }: { order: Order; save: (name: string) => Promi
 }
 
 /** The launch as code for other tools. The code never contains the console password. */
-function Code({ order, hasPassword }: { order: Order; hasPassword: boolean }): VNode {
+function Code({ order, draft }: { order: Order; draft: Draft }): VNode {
   const [tool, setTool] = useState<Tool>("AWS CLI");
-  const code = (hasPassword ? `# ${w.passwordOmitted}\n` : "") + tools[tool](order);
+  const code = (addsKey(draft) ? `# ${w.keyOmitted}\n` : "") + (draft.password !== "" ? `# ${w.passwordOmitted}\n` : "") + tools[tool](order);
   return (
     <div class="same">
       <div class="row">
@@ -135,7 +135,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
           {wrong !== null && launcher.launched.length > 0 && <a href={list}>{w.showLaunched}</a>}
           <button class="btn main" disabled={!ready}>{w.go(order.count)} <kbd>Ctrl ⏎</kbd></button>
           <Template order={order} save={async (name) => saveTemplate(offer.region, name, await prepare())} />
-          <Code order={order} hasPassword={draft.password !== ""} />
+          <Code order={order} draft={draft} />
         </aside>
       </form>
     </Frame>

@@ -143,6 +143,6 @@ function Squares({ list, ends, to }: { list: readonly Instance[]; ends: readonly
     <a class="cells" href={to} aria-label={plural(list.length, "instance")}>{parts.map((p) => {
       const worst = [...p].sort(byNeed)[0];
       return <i class={`${worst?.state ?? ""}${p.some((i) => ends.includes(i)) ? " here" : ""}`} title={p.length === 1 ? `${called(p[0])}: ${states[worst?.state ?? "running"]}` : w.from(called(p[0]), called(p.at(-1)))} />;
-    })}</a>
+    })}{each > 1 && <span class="faint">{plural(list.length, "instance")}</span>}</a>
   );
 }

@@ -47,7 +47,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         <dt>{words.places.instances}</dt><dd>{String(params["MaxCount"])}</dd>
         {names.length > 0 && <><dt>{w.names}</dt><dd>{names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(", ")}</dd></>}
         <dt>{w.takes}</dt><dd>{takes}</dd>
-        {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)}, {count(made.gib)} GiB</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
+        {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
         {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}

@@ -5,7 +5,7 @@ import { cpuPolicyOf, listScalingGroups, targetCPU } from "../data/scaling.ts";
 import { quoted } from "../data/tools.ts";
 import { deleteScalingGroupForm, editScalingGroupForm } from "../forms/scaling.ts";
 import { Frame } from "../frame.tsx";
-import { When, instance } from "../parts/cells.tsx";
+import { Id, When, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List, type Thing } from "../parts/list.tsx";
 import { Wrong } from "../parts/parts.tsx";
@@ -22,7 +22,7 @@ export const isDeleting = (group: Node): boolean => group.text("Status") !== "";
 
 const instanceRow = (i: Node): Thing => ({
   id: i.text("InstanceId"),
-  cells: [instance(i.text("InstanceId")), <Status is={i.text("LifecycleState")} />, i.text("HealthStatus"), i.text("AvailabilityZone"), i.text("InstanceType")],
+  cells: [instance(i.text("InstanceId")), <Id of={i.text("InstanceId")} />, <Status is={i.text("LifecycleState")} />, i.text("HealthStatus"), i.text("AvailabilityZone"), i.text("InstanceType")],
   deeds: [],
 });
 
@@ -61,7 +61,7 @@ export function ScalingGroupPage({ region, name }: { region: string; name: strin
       {group === null ? <p>{words.rules.missing(name)}</p> : (
         <>
           <List
-            global polled title={words.places.instances} none={w.noInstances} columns={[["Name"], ["State"], ["Health", "p2"], ["Zone", "p2"], ["Type", "p3"]]}
+            global polled title={words.places.instances} none={w.noInstances} columns={[["Name"], ["ID", "p2"], ["State"], ["Health", "p2"], ["Zone", "p2"], ["Type", "p3"]]}
             load={async () => (await listScalingGroups(region, [name])).flatMap((g) => g.list("Instances")).map(instanceRow)}
           />
           <List

@@ -12,6 +12,9 @@ import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { snapshotWords, volumeWords } from "../words/storage.ts";
 
+/** What EC2 gives as the volume of a snapshot that was copied or imported. */
+const noVolume = "vol-ffffffff";
+
 const w = words.lists;
 
 function volumeRow(v: Volume): Thing {
@@ -56,7 +59,7 @@ function snapshotRow(region: string, s: Node, device: string | undefined): Thing
   deeds.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
-  return { id, deeds, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, <Id of={s.text("volumeId")} />, state, <When at={s.time("startTime")} />] };
+  return { id, deeds, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, s.text("volumeId") === noVolume ? "" : <Id of={s.text("volumeId")} />, state, <When at={s.time("startTime")} />] };
 }
 
 /** The volumes of one instance snapshot have the same name, so their rows also show the device. */

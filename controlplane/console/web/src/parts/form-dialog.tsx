@@ -70,7 +70,7 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
     });
   };
   if (result !== null) {
-    const done = <div><button class="btn main" autofocus onClick={close}>{words.form.done}</button></div>;
+    const done = <div class="outcome"><div><button class="btn main" autofocus onClick={close}>{words.form.done}</button></div></div>;
     return <Dialog key="result" label={form.action} onClose={close}><div class="again"><h2>{form.action}</h2>{result}{done}</div></Dialog>;
   }
   const text = typeof form.text === "function" ? (form.text as (v: Values) => ComponentChildren)(values) : form.text;

@@ -60,7 +60,13 @@ function together(name: string, things: readonly Thing[]): Deed {
   return { name, run, ...(sure.length === 0 ? {} : { sure: sure.slice(0, few).join(" ") + (sure.length > few ? ` ${words.sheet.likewise(sure.length - few)}` : "") }) };
 }
 
-export function List({ title, none, columns, load, more, create = [], global = false, polled = false }: Props): VNode {
+/** A list's columns and rows with a column for the region, unless it has one. */
+function withRegion(columns: Props["columns"], load: Props["load"]): readonly [Props["columns"], Props["load"]] {
+  if (columns.some(([t]) => t === "Region")) return [columns, load];
+  return [[...columns, ["Region", "p2"]], async (region) => (await load(region)).map((t) => ({ ...t, cells: [...t.cells, region] }))];
+}
+
+export function List({ title, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false }: Props): VNode {
   const c = useCloud();
   const [things, setThings] = useState<readonly Thing[] | null>(null);
   const [changes, count] = useState(0);
@@ -68,8 +74,9 @@ export function List({ title, none, columns, load, more, create = [], global = f
   const [busy, wrong, run] = useWork(); // a look at what is new does not take away what went wrong
   const [chosen, toggle, choose] = useChoice();
   const name = filterOf(title), query = useRoute().searchParams, find = query.get(name) ?? "", sort = query.get(`${name}-sort`) ?? "";
-  const [wanted, menu] = useColumns(name, columns.map(([t]) => t));
   const regions = (c.session?.regions ?? []).slice(0, global ? 1 : undefined);
+  const [columns, load] = regions.length > 1 ? withRegion(own, loadOwn) : [own, loadOwn];
+  const [wanted, menu] = useColumns(name, columns.map(([t]) => t));
   useEffect(() => look(async () => setThings((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, c.loaded, changes]);
   useEffect(() => {
     const timer = polled ? setInterval(() => document.hidden || count((n) => n + 1), 5000) : undefined;

@@ -49,7 +49,7 @@ export function Same({ command }: { command: string | undefined }): VNode | null
   if (text === undefined) return null;
   return (
     <>
-      <span class="faint">{did === null ? words.same : words.did}</span><code class="cut">{text.replaceAll("\n", "; ")}</code><Copy text={() => text} />
+      <span class="faint">{did === null ? words.same : words.did}</span><code class="cut">{text.replace(/\n(?=aws |mica )/g, "; ")}</code><Copy text={() => text} />
       {did !== null && Object.keys(did).length > 1 && <button class="copy" onClick={() => setOpen(true)}>{words.otherTools}</button>}
       {open && did !== null && (
         <Dialog label={words.did} onClose={() => setOpen(false)}>

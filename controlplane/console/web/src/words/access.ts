@@ -163,7 +163,7 @@ export const mfa = {
   needsCode: "If you signed in without an MFA code, sign in again with one, or ask an administrator to remove the device.",
   leftOver: (name: string, why: string) => `The unused MFA device ${name} could not be deleted: ${why}`,
   notDeleted: (name: string, why: string) => `${name} was deactivated, but could not be deleted: ${why}`,
-  goes: (device: string, user: string) => `${device} will be deactivated and deleted. Without any device, ${user} signs in with only a password.`,
+  goes: (device: string, user: string) => `The MFA device “${device}” will be deactivated and deleted. Without any device, ${user} signs in with only a password.`,
 } as const;
 
 export const keyPairs = {

@@ -30,11 +30,11 @@ export const accountWords = {
   creating: (n: number, of: number) => `Creating account ${count(n + 1)} of ${count(of)}. Keep this page open.`,
   created: (n: number, of: number) => (n === of ? `Created ${plural(n, "account")}.` : `Created ${count(n)} of ${plural(of, "account")}.`),
   once: "The passwords are shown only once, so save them now.",
-  signIn: (user: string) => `To sign in, enter the account's name, the user ${user} and the password.`,
+  signIn: (user: string) => `To sign in, enter the account's name, the user name “${user}” and the password.`,
   password: "Password",
   download: "Download CSV",
   outcomes: {
-    refused: (reason: string) => `Not created: ${reason}`,
+    refused: (reason: string) => `not created (${reason})`,
     skipped: () => "Not created, because of the failure above.",
     exists: (reason: string) => `Created, but the answer with its password was lost: ${reason} Run “mica account key” to get an access key for it.`,
     unknown: (reason: string) => `It may have been created, so check the list of accounts: ${reason}`,

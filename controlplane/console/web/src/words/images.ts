@@ -30,7 +30,7 @@ export const imageWords = {
   entry: (site: string, user: string) => `The image comes from ${site}.${user === "" ? "" : ` You log in as ${user}.`}`,
   note: (title: string, note: string) => `${title} ${note}.`,
   alreadyAvailable: (id: string) => `This image is already available as ${id}, so nothing was downloaded or changed.`,
-  sharingKept: "If its Access column says “This account”, use Share in its row to share it.",
+  sharingKept: "If it is not shared yet, use Share in its row.",
   fromURL: "Import from URL",
   urlText: "The cloud downloads the disk. You can close this page meanwhile.",
   url: "URL",

@@ -24,7 +24,7 @@ export const launchWords = {
   groups: "Existing security groups",
   ownGroup: "Create a security group for this launch",
   ssh: "Allow SSH (port 22) from any address",
-  ownGroupHelp: "The new group blocks all other inbound traffic, also from your other instances.",
+  ownGroupHelp: "The new group blocks all other inbound traffic, including traffic from your other instances.",
   defaultGroupHelp: "If you select no group, the instances share the VPC's default group and its rules.",
   first: "First boot",
   data: "User data (script or cloud-config)",
@@ -47,6 +47,7 @@ export const launchWords = {
   passwordHelp: (user: string) =>
     `Lets ${user === "" ? "the image's default user" : `the user ${user}`} log in on the serial console and the screen, but not over SSH. ` +
     "The image needs cloud-init. Only a hash is stored, in the user data.",
+  keyOmitted: "This code does not create the key pair.",
   passwordOmitted: "This code does not set the console password.",
   profile: "IAM instance profile",
   noProfile: "None",

@@ -122,7 +122,7 @@ export const scaling = {
   delete: "Delete Auto Scaling group",
   deleting: "deleting",
   goes: (name: string, n: number) =>
-    `The group ${name} and its policies will be deleted, and all its instances (${n} now) will be terminated. ` +
+    `The group “${name}” and its policies will be deleted, and its ${plural(n, "instance")} will be terminated. ` +
     "Volumes set to delete on termination will be deleted. Security groups are kept. This cannot be undone.",
   alsoTemplate: (name: string) => `Also delete the launch template ${name}`,
   sizes: (min: string, desired: string, max: string) => `desired size ${desired} (from ${min} to ${max})`,
