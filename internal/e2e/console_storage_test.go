@@ -152,6 +152,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	o.Submit()
 	o.jobEnds("web was not changed: it has stop protection")
 	o.Inspect("instance after a failed rollback")
+	o.rollBackRootVolume(web)
 
 	o.SignOut()
 	o.m = m.userDenied("DetachVolume")
@@ -171,4 +172,16 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	if all := m.must("DescribeSnapshots"); strings.Contains(all, "before upgrade") {
 		t.Errorf("volume snapshots remain: %s", all)
 	}
+}
+
+// rollBackRootVolume returns an instance to a snapshot of its root volume that was taken through the API.
+func (o *owner) rollBackRootVolume(id string) {
+	root := []string{"Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", id, "Filter.2.Name", "attachment.device", "Filter.2.Value.1", "/dev/xvda"}
+	volume := member(o.m.must("DescribeVolumes", root...), "volumeId")
+	snapshot := member(o.m.must("CreateSnapshot", "VolumeId", volume, "Description", "nightly"), "snapshotId")
+	o.m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", snapshot)
+	o.open("Storage")
+	o.ClickInRow("nightly", "Roll back…")
+	o.Submit()
+	o.wantMembers(o.m.must("DescribeVolumes", root...), "snapshotId", snapshot)
 }

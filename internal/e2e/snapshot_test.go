@@ -177,7 +177,7 @@ func TestSnapshotCommands(t *testing.T) {
 	m.userDenied("DeregisterImage").checkCommand(false, []string{"clone", "web", "web2"}, "nothing was changed", "ec2:DeregisterImage")
 	m.userDenied("AuthorizeSecurityGroupIngress").checkCommand(false, []string{"clone", "web", "web2"}, "ec2:AuthorizeSecurityGroupIngress")
 	m.must("ModifyInstanceAttribute", "InstanceId", web, "DisableApiStop.Value", "true")
-	m.checkCommand(false, []string{"rollback", "web", "--yes"}, "web was not changed", "StopInstances")
+	m.checkCommand(false, []string{"rollback", "web", "--yes"}, "web was not changed", "stop protection")
 	m.must("ModifyInstanceAttribute", "InstanceId", web, "DisableApiStop.Value", "false")
 	if left := m.must("DescribeImages") + m.must("DescribeSecurityGroups"); strings.Contains(left, "web2") {
 		t.Fatalf("refused clones left something: %s", left)

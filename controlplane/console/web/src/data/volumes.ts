@@ -80,3 +80,15 @@ export async function attachVolume(to: Instance, volume: string, asRoot = false)
   await ec2(to.region, "AttachVolume", { VolumeId: volume, InstanceId: to.id, Device: device });
   await refreshInstance(to.id);
 }
+
+/** Replaces the root volume of a running instance with a new volume from a snapshot, and waits for the result. */
+export async function replaceRoot(root: Volume, snapshot: string): Promise<void> {
+  let task = (await ec2(root.region, "CreateReplaceRootVolumeTask", { InstanceId: root.instance, SnapshotId: snapshot })).at("replaceRootVolumeTask");
+  const ids = [task.text("replaceRootVolumeTaskId")];
+  while (task.text("taskState") === "pending" || task.text("taskState") === "in-progress") {
+    await sleep(1000);
+    task = (await ec2(root.region, "DescribeReplaceRootVolumeTasks", { ReplaceRootVolumeTaskId: ids })).at("replaceRootVolumeTaskSet", "item");
+  }
+  await refreshInstance(root.instance);
+  if (task.text("taskState") !== "succeeded") throw new Error(w.rootNotReplaced(holderOf(root)));
+}

@@ -1,7 +1,9 @@
 /** The forms that create, attach, detach, resize and restore volumes. */
 import { ec2, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { attachVolume, createVolume, detachVolume, holderOf, isRootDevice, labelOf, listVolumes, untilAvailable, type Volume } from "../data/volumes.ts";
+import {
+  attachVolume, createVolume, detachVolume, holderOf, isRootDevice, labelOf, listVolumes, replaceRoot, untilAvailable, type Volume,
+} from "../data/volumes.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { natural } from "../words.ts";
 import { volumeWords as w } from "../words/storage.ts";
@@ -115,4 +117,11 @@ export const restoreVolumeForm = (region: string, snapshots: readonly Choice[], 
     if (v.text("instance") === "") return createVolume(region, name, { ...params, AvailabilityZone: v.text("zone") });
     return createAttached(chosenInstance(v), name, params, work);
   },
+});
+
+export const rollBackRootForm = (root: Volume, snapshot: string): Form => ({
+  action: w.rollBackRoot,
+  danger: true,
+  text: w.rollBackRootText(holderOf(root)),
+  run: () => replaceRoot(root, snapshot),
 });

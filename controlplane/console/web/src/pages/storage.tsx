@@ -3,9 +3,9 @@ import type { VNode } from "preact";
 import { ec2, type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { deleteSnapshot, instanceSnapshots, sizeOf, type InstanceSnapshot } from "../data/instance-snapshots.ts";
-import { labelOf, listVolumes, type Volume } from "../data/volumes.ts";
+import { isRootDevice, labelOf, listVolumes, type Volume } from "../data/volumes.ts";
 import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
-import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
+import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm, restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
 import { Frame } from "../frame.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
@@ -51,25 +51,31 @@ function instanceSnapshotRow(region: string, s: InstanceSnapshot): Thing {
   return { id: s.id, deeds, cells: [name, <Id of={s.id} />, of, `${sizeOf(s)} GiB`, state, <When at={new Date(s.created)} />] };
 }
 
-function snapshotRow(region: string, s: Node, device: string | undefined): Thing {
+/** `root` is the snapshot's volume, if that is the root volume of a running instance. */
+function snapshotRow(region: string, s: Node, device: string | undefined, root: Volume | undefined): Thing {
   const id = s.text("snapshotId"), status = s.text("status");
   const label = (s.tags()["Name"] ?? s.text("description")) + (device === undefined ? "" : ` (${device})`);
   const restore = formDeed(volumeWords.restoreShort, () => restoreVolumeForm(region, [{ value: id, label: label || id }]));
   const deeds: Deed[] = status === "completed" ? [restore] : [];
+  // A snapshot with a device belongs to an instance snapshot, which has its own rollback.
+  if (status === "completed" && root !== undefined && device === undefined) deeds.push(formDeed(snapshotWords.rollBack, () => rollBackRootForm(root, id)));
   deeds.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
-  return { id, deeds, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, s.text("volumeId") === noVolume ? "" : <Id of={s.text("volumeId")} />, state, <When at={s.time("startTime")} />] };
+  const volume = s.text("volumeId") === noVolume ? "" : <Id of={s.text("volumeId")} />;
+  return { id, deeds, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When at={s.time("startTime")} />] };
 }
 
 /** The volumes of one instance snapshot have the same name, so their rows also show the device. */
 async function snapshotRows(region: string): Promise<Thing[]> {
-  const [all, whole] = await Promise.all([
+  const [all, whole, volumes] = await Promise.all([
     ec2(region, "DescribeSnapshots", { Owner: ["self"] }),
     instanceSnapshots(region).catch(() => []), // the list of instance snapshots shows this failure
+    listVolumes(region).catch(() => []), // and the list of volumes shows this one
   ]);
   const devices = new Map(whole.flatMap((s) => s.volumes.map((v) => [v.snapshot_id, v.device])));
-  return all.list("snapshotSet").map((s) => snapshotRow(region, s, devices.get(s.text("snapshotId"))));
+  const roots = new Map(volumes.filter((v) => isRootDevice(v.device) && cloud.instances.get(v.instance)?.state === "running").map((v) => [v.id, v]));
+  return all.list("snapshotSet").map((s) => snapshotRow(region, s, devices.get(s.text("snapshotId")), roots.get(s.text("volumeId"))));
 }
 
 export const Storage = (): VNode => (

@@ -42,6 +42,10 @@ export const volumeWords = {
   resizeHelp: "Afterwards, enlarge the partition and the file system in the guest.",
   noShrink: (name: string, size: number) => `The size of ${name} is ${count(size)} GiB. A volume can grow but cannot shrink, so this cannot be undone.`,
   restore: "Restore as a new volume",
+  rollBackRoot: "Roll back root volume",
+  rollBackRootText: (instance: string) =>
+    `${instance} will restart with a new root volume from this snapshot. Its present root volume is detached and kept. Other volumes do not change.`,
+  rootNotReplaced: (instance: string) => `The root volume of ${instance} was not replaced. Check the instance's page for the cause.`,
   restoreShort: "Restore",
   restoreText: "Creates a volume with the content of a snapshot, so that you can copy files from it. Existing volumes are not changed.",
   source: "Snapshot",
