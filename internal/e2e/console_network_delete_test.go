@@ -91,6 +91,7 @@ func (o *owner) deleteNetworkParts() {
 	o.t.Helper()
 	o.Click("Gateways")
 	o.Sees("available")
+	o.until("a gateway's row with its region", `(region) => [...document.querySelectorAll("td")].some((td) => td.textContent === region)`, otherRegion)
 	o.Inspect("network gateways")
 	o.deleteRow("lab-nat", "Delete…")
 	o.deleteRow("lab-internet", "Delete…")
