@@ -261,7 +261,7 @@ func TestConsoleOperatorRefusals(t *testing.T) {
 	o.Click("Create accounts…")
 	o.Submit("Names", "amy\ntaken\nbob")
 	o.Sees("Created 2 of 3 accounts.")
-	o.Sees("taken: not created (")
+	o.Sees("taken: Not created (")
 	o.Inspect("result some accounts")
 	// A page on plain HTTP has no clipboard API, and copies the selection instead.
 	o.Do(chromedp.Evaluate(`Object.defineProperty(window, "isSecureContext", {value: false});

@@ -34,7 +34,7 @@ export const accountWords = {
   password: "Password",
   download: "Download CSV",
   outcomes: {
-    refused: (reason: string) => `not created (${reason})`,
+    refused: (reason: string) => `Not created (${reason})`,
     skipped: () => "Not created, because of the failure above.",
     exists: (reason: string) => `Created, but the answer with its password was lost: ${reason} Run “mica account key” to get an access key for it.`,
     unknown: (reason: string) => `It may have been created, so check the list of accounts: ${reason}`,

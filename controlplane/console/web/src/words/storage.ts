@@ -44,8 +44,8 @@ export const volumeWords = {
   restore: "Restore as a new volume",
   rollBackRoot: "Roll back root volume",
   rollBackRootText: (instance: string) =>
-    `${instance} will restart with a new root volume from this snapshot. Its present root volume is detached and kept. Other volumes do not change.`,
-  rootNotReplaced: (instance: string) => `The root volume of ${instance} was not replaced. Check the instance's page for the cause.`,
+    `${instance} will restart with a new root volume from this snapshot. Its current root volume will be detached and kept. Other volumes will not change.`,
+  rootNotReplaced: (instance: string) => `The rollback failed, so ${instance} keeps its old root volume.`,
   restoreShort: "Restore",
   restoreText: "Creates a volume with the content of a snapshot, so that you can copy files from it. Existing volumes are not changed.",
   source: "Snapshot",
