@@ -66,6 +66,13 @@ func TestConnectionsBesideAUser(t *testing.T) {
 		if n%10 != 0 {
 			continue
 		}
+		// A new connection queues behind the flood, so its answer also shows that the server has accepted all of it.
+		// Otherwise the flood can arrive in one burst, which rightly evicts the idle connection from the same address.
+		newcomer := user("127.0.0.4")
+		if err := ask(newcomer); err != nil {
+			t.Fatalf("a new connection after %d of another client: %v", n+1, err)
+		}
+		newcomer.CloseIdleConnections()
 		if err := ask(elsewhere); err != nil {
 			t.Fatalf("with %d connections of another client: %v", n+1, err)
 		}
