@@ -309,12 +309,15 @@ func TestNakAndSilence(t *testing.T) {
 			t.Errorf("%v was answered: %s", kind, rep.Summary())
 		}
 	}
+	// The server handles one frame at a time, so after this offer it has finished with all earlier frames.
+	c.ask(request(t, dhcpv4.MessageTypeDiscover))
+	if got := w.told(); len(got) > 0 {
+		t.Errorf("steps before any ACK: %q, want none", got)
+	}
 	if m := c.ask(request(t, dhcpv4.MessageTypeRequest, asked(addrA))); m.MessageType() != dhcpv4.MessageTypeAck {
 		t.Errorf("after RELEASE and DECLINE the address is refused: %s", m.Summary())
 	}
-	if got := w.told(); len(got) != 1 {
-		t.Errorf("told %q, want one step", got)
-	}
+	testkit.Wait(t, 5*time.Second, "the step that follows the ACK", func() bool { return len(w.told()) > 0 })
 }
 
 // TestFloodIsNotAnswered sends more than an interface may.
