@@ -14,7 +14,7 @@ import (
 
 // releases are the commits of programs that this one must get on with: the last one of each
 // schema of the store.
-var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f"}
+var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248"}
 
 // released returns the program of a release, built once into the cache of test guests.
 func released(t *testing.T, commit string) string {

@@ -16,6 +16,7 @@ const (
 	GroupConsole   Group = "console"
 	GroupDebian    Group = "debian"
 	GroupGuests    Group = "guests"
+	GroupHardware  Group = "hardware"
 	GroupHost      Group = "host"
 	GroupLab       Group = "lab"
 	GroupMigration Group = "migration"

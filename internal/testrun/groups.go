@@ -51,6 +51,11 @@ var groups = []group{
 		covers: []string{"hostagent/boot", "hostagent/hypervisor", "hostagent/hostnet", "netplane", "imagestore"},
 	},
 	{
+		name: testkit.GroupHardware, about: "guests from ISOs and OVAs, arm64 guests, and guests on a LAN", minutes: 15,
+		prepare: []string{install + "long-hardware"},
+		covers:  []string{"hostagent/hypervisor", "hostagent/firmware"},
+	},
+	{
 		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 24,
 		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "deploy/build-host-image.sh", "hostagent/systemd", "hostagent/doctor", "hostagent/hypervisor"},
 	},
