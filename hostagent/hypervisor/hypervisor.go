@@ -95,6 +95,8 @@ type Spec struct {
 	NICs      []NIC
 	MaxNICs   int // that it can have at a time, those plugged later included
 	MaxDisks  int // the same
+	// HostDevices are the parts of the host that the guest has from its start to its end.
+	HostDevices []HostDevice
 	// ConsoleSocket is where the serial console listens (one client at a time), and
 	// ConsoleLog the file that everything it says is added to. Both directories exist.
 	ConsoleSocket string
@@ -180,7 +182,7 @@ type NIC struct {
 	Queues int
 }
 
-// Device is what a guest can be given and let go of while it runs: a NIC or a Disk.
+// Device is what a guest can be given and let go of while it runs: a NIC, a Disk, or a HostDevice that is on USB.
 type Device interface {
 	// Key is what the guest's devices of its kind differ by: a MAC or a serial.
 	Key() string
@@ -268,6 +270,8 @@ type Guest struct {
 	// NICs are the interfaces of a guest that is not ended, by MAC, and Disks its disks, by
 	// serial.
 	NICs, Disks map[string]DeviceState
+	// HostDevices are the parts of the host that a guest that is not ended has, sorted by ID.
+	HostDevices []HeldDevice
 	// Machine is the machine type of one that is not ended, if the hypervisor has such.
 	Machine string
 }

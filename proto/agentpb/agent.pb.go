@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59, 0}
+	return file_agent_proto_rawDescGZIP(), []int{61, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 0}
+	return file_agent_proto_rawDescGZIP(), []int{63, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 0}
+	return file_agent_proto_rawDescGZIP(), []int{65, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64, 0}
+	return file_agent_proto_rawDescGZIP(), []int{66, 0}
 }
 
 type Measurements struct {
@@ -1836,10 +1836,12 @@ type Boot struct {
 	Hibernate  bool   `protobuf:"varint,501,opt,name=hibernate,proto3" json:"hibernate,omitempty"`
 	GuestAgent bool   `protobuf:"varint,502,opt,name=guest_agent,json=guestAgent,proto3" json:"guest_agent,omitempty"` // the guest has a channel for qemu-guest-agent
 	// The instance store: empty disks that live as long as this boot.
-	StoreDisks    int32     `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
-	StoreGb       int32     `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"`          // of each
-	LogConsole    bool      `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
-	Hardware      *Hardware `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
+	StoreDisks int32 `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
+	StoreGb    int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"` // of each
+	// devices are the parts of the host that the guest has from its start to its end. Only for hosts with the feature "host-devices".
+	Devices       []*BootDevice `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`
+	LogConsole    bool          `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
+	Hardware      *Hardware     `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2061,6 +2063,13 @@ func (x *Boot) GetStoreGb() int32 {
 		return x.StoreGb
 	}
 	return 0
+}
+
+func (x *Boot) GetDevices() []*BootDevice {
+	if x != nil {
+		return x.Devices
+	}
+	return nil
 }
 
 func (x *Boot) GetLogConsole() bool {
@@ -5646,15 +5655,16 @@ type HostStatus struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the storage that volumes are on: its size, what is free of it, and how much the
 	// volumes of this host can still grow. A size of 0: not known, or there is none.
-	DiskMib         int64    `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
-	FreeMib         int64    `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
-	GrowthMib       int64    `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
-	Unready         string   `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
-	Machines        []string `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
-	Cpu             string   `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
-	Firmware        []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
-	Repository      string   `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
-	RepositoryPlace string   `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
+	DiskMib         int64         `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
+	FreeMib         int64         `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
+	GrowthMib       int64         `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
+	Unready         string        `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
+	Machines        []string      `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
+	Cpu             string        `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
+	Firmware        []string      `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
+	Repository      string        `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
+	RepositoryPlace string        `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
+	Devices         []*HostDevice `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -5752,6 +5762,256 @@ func (x *HostStatus) GetRepositoryPlace() string {
 	return ""
 }
 
+func (x *HostStatus) GetDevices() []*HostDevice {
+	if x != nil {
+		return x.Devices
+	}
+	return nil
+}
+
+// HostDevice is a part of a host that one guest at a time can have. No two devices of a host have the same id.
+type HostDevice struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"` // pci (a whole IOMMU group; also a virtual function), mdev, usb or disk
+	// id stays the same when the host reboots. pci: the first member's address, 0000:01:00.0. mdev: its UUID.
+	// usb: VENDOR:PRODUCT, or VENDOR:PRODUCT:SERIAL if it has a serial number. disk: a path in /dev/disk/by-id.
+	Id string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	// identity changes if other hardware takes the id. The servers keep it when the operator adds the device, compare it with
+	// later reports, and put it into BootDevice. They do not parse it.
+	Identity  string   `protobuf:"bytes,3,opt,name=identity,proto3" json:"identity,omitempty"`
+	Vendor    string   `protobuf:"bytes,4,opt,name=vendor,proto3" json:"vendor,omitempty"`       // pci, mdev and usb: four hex digits. disk: the vendor's name, if known
+	Product   string   `protobuf:"bytes,5,opt,name=product,proto3" json:"product,omitempty"`     // pci and usb: four hex digits. mdev: its type. disk: its model
+	Subsystem string   `protobuf:"bytes,6,opt,name=subsystem,proto3" json:"subsystem,omitempty"` // pci: VENDOR:DEVICE
+	Serial    string   `protobuf:"bytes,7,opt,name=serial,proto3" json:"serial,omitempty"`       // usb and disk; may be empty
+	Members   []string `protobuf:"bytes,8,rep,name=members,proto3" json:"members,omitempty"`     // pci: the addresses of the IOMMU group's functions, without bridges
+	// aliases are other names that an operator may use for it now, such as 0000:01:00, 0000:01:00.1, 10c4:ea60 or /dev/sdb.
+	// Several devices can have the same alias.
+	Aliases     []string `protobuf:"bytes,9,rep,name=aliases,proto3" json:"aliases,omitempty"`
+	Description string   `protobuf:"bytes,10,opt,name=description,proto3" json:"description,omitempty"`            // for people
+	NumaNode    int32    `protobuf:"varint,11,opt,name=numa_node,json=numaNode,proto3" json:"numa_node,omitempty"` // -1: not known
+	Refusal     string   `protobuf:"bytes,12,opt,name=refusal,proto3" json:"refusal,omitempty"`                    // why no guest may have it, for people; empty: a guest may
+	// parents are the ids of the devices that it is connected through or is a part of: a disk's controller, a virtual
+	// function's card. A guest that gets a parent takes this device away, so only one of the two can be offered.
+	Parents         []string `protobuf:"bytes,13,rep,name=parents,proto3" json:"parents,omitempty"`
+	Gpu             bool     `protobuf:"varint,14,opt,name=gpu,proto3" json:"gpu,omitempty"`                                                // pci and mdev: it is or has a display controller or an accelerator
+	Network         bool     `protobuf:"varint,15,opt,name=network,proto3" json:"network,omitempty"`                                        // pci and usb: it is or has a network interface, whose traffic passes no security group
+	VirtualFunction bool     `protobuf:"varint,16,opt,name=virtual_function,json=virtualFunction,proto3" json:"virtual_function,omitempty"` // pci
+	SizeMib         int64    `protobuf:"varint,17,opt,name=size_mib,json=sizeMib,proto3" json:"size_mib,omitempty"`                         // disk
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *HostDevice) Reset() {
+	*x = HostDevice{}
+	mi := &file_agent_proto_msgTypes[59]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HostDevice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HostDevice) ProtoMessage() {}
+
+func (x *HostDevice) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[59]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
+func (*HostDevice) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{59}
+}
+
+func (x *HostDevice) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *HostDevice) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *HostDevice) GetIdentity() string {
+	if x != nil {
+		return x.Identity
+	}
+	return ""
+}
+
+func (x *HostDevice) GetVendor() string {
+	if x != nil {
+		return x.Vendor
+	}
+	return ""
+}
+
+func (x *HostDevice) GetProduct() string {
+	if x != nil {
+		return x.Product
+	}
+	return ""
+}
+
+func (x *HostDevice) GetSubsystem() string {
+	if x != nil {
+		return x.Subsystem
+	}
+	return ""
+}
+
+func (x *HostDevice) GetSerial() string {
+	if x != nil {
+		return x.Serial
+	}
+	return ""
+}
+
+func (x *HostDevice) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
+func (x *HostDevice) GetAliases() []string {
+	if x != nil {
+		return x.Aliases
+	}
+	return nil
+}
+
+func (x *HostDevice) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+func (x *HostDevice) GetNumaNode() int32 {
+	if x != nil {
+		return x.NumaNode
+	}
+	return 0
+}
+
+func (x *HostDevice) GetRefusal() string {
+	if x != nil {
+		return x.Refusal
+	}
+	return ""
+}
+
+func (x *HostDevice) GetParents() []string {
+	if x != nil {
+		return x.Parents
+	}
+	return nil
+}
+
+func (x *HostDevice) GetGpu() bool {
+	if x != nil {
+		return x.Gpu
+	}
+	return false
+}
+
+func (x *HostDevice) GetNetwork() bool {
+	if x != nil {
+		return x.Network
+	}
+	return false
+}
+
+func (x *HostDevice) GetVirtualFunction() bool {
+	if x != nil {
+		return x.VirtualFunction
+	}
+	return false
+}
+
+func (x *HostDevice) GetSizeMib() int64 {
+	if x != nil {
+		return x.SizeMib
+	}
+	return 0
+}
+
+// BootDevice is a HostDevice that a guest is given. The host does not start the guest if the device is missing, is refused, has
+// another identity, or belongs to another guest.
+type BootDevice struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Identity      string                 `protobuf:"bytes,3,opt,name=identity,proto3" json:"identity,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BootDevice) Reset() {
+	*x = BootDevice{}
+	mi := &file_agent_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BootDevice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BootDevice) ProtoMessage() {}
+
+func (x *BootDevice) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
+func (*BootDevice) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *BootDevice) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *BootDevice) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *BootDevice) GetIdentity() string {
+	if x != nil {
+		return x.Identity
+	}
+	return ""
+}
+
 // NATStatus is of an assigned NAT gateway: its packets are translated here, or, if it is
 // deleted, nothing of it is left.
 type NATStatus struct {
@@ -5764,7 +6024,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5776,7 +6036,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5789,7 +6049,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *NATStatus) GetId() string {
@@ -5832,7 +6092,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5844,7 +6104,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5857,7 +6117,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -5976,7 +6236,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5988,7 +6248,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6001,7 +6261,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -6029,7 +6289,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6041,7 +6301,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6054,7 +6314,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Step) GetName() string {
@@ -6094,7 +6354,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6366,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6379,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -6199,7 +6459,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6211,7 +6471,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6224,7 +6484,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -6345,7 +6605,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6357,7 +6617,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6370,7 +6630,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Command) GetId() uint64 {
@@ -6716,7 +6976,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6728,7 +6988,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6741,7 +7001,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -6760,7 +7020,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6772,7 +7032,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6785,7 +7045,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -6798,7 +7058,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6810,7 +7070,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6823,7 +7083,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -6851,7 +7111,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6863,7 +7123,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6876,7 +7136,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -6931,7 +7191,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6943,7 +7203,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6956,7 +7216,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -6996,7 +7256,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7008,7 +7268,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7021,7 +7281,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -7193,7 +7453,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7205,7 +7465,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7218,7 +7478,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -7288,7 +7548,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7300,7 +7560,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7313,7 +7573,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -7334,7 +7594,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7346,7 +7606,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7359,7 +7619,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -7382,7 +7642,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7394,7 +7654,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7407,7 +7667,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *KeepState) GetName() string {
@@ -7452,7 +7712,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7464,7 +7724,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7477,7 +7737,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -7524,7 +7784,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7536,7 +7796,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7549,7 +7809,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -7605,7 +7865,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7617,7 +7877,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7630,7 +7890,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -7666,7 +7926,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7678,7 +7938,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7691,7 +7951,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -7728,7 +7988,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7740,7 +8000,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7753,7 +8013,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -7795,7 +8055,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7807,7 +8067,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7820,7 +8080,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -7847,7 +8107,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7859,7 +8119,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7872,7 +8132,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -7899,7 +8159,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7911,7 +8171,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7924,7 +8184,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -7952,7 +8212,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7964,7 +8224,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7977,7 +8237,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -8007,7 +8267,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8019,7 +8279,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8032,7 +8292,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -8072,7 +8332,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8084,7 +8344,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8097,7 +8357,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -8124,7 +8384,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8136,7 +8396,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8149,7 +8409,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -8223,7 +8483,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8235,7 +8495,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8248,7 +8508,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -8306,7 +8566,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8318,7 +8578,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8331,7 +8591,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -8373,7 +8633,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8385,7 +8645,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8398,7 +8658,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Watch) GetName() string {
@@ -8461,7 +8721,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8473,7 +8733,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8486,7 +8746,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *EndWatch) GetName() string {
@@ -8519,7 +8779,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8531,7 +8791,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8544,7 +8804,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -8609,7 +8869,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8621,7 +8881,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8634,7 +8894,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Sighting) GetLink() string {
@@ -8677,7 +8937,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8689,7 +8949,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8702,7 +8962,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -8746,7 +9006,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8758,7 +9018,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8771,7 +9031,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -8823,7 +9083,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8835,7 +9095,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8848,7 +9108,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -8887,7 +9147,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8899,7 +9159,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8912,7 +9172,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 type TrustReply struct {
@@ -8924,7 +9184,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8936,7 +9196,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8949,7 +9209,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -8970,7 +9230,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8982,7 +9242,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8995,7 +9255,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -9027,7 +9287,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9039,7 +9299,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9052,7 +9312,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -9108,7 +9368,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9120,7 +9380,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9133,7 +9393,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -9163,7 +9423,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9175,7 +9435,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9188,7 +9448,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -9231,7 +9491,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9243,7 +9503,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9353,7 +9613,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9365,7 +9625,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9454,7 +9714,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9466,7 +9726,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9508,7 +9768,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9520,7 +9780,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9574,7 +9834,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9586,7 +9846,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9630,7 +9890,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9642,7 +9902,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9716,7 +9976,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9728,7 +9988,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9813,7 +10073,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9825,7 +10085,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9887,7 +10147,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9899,7 +10159,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9947,7 +10207,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9959,7 +10219,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9972,7 +10232,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 0}
+	return file_agent_proto_rawDescGZIP(), []int{73, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -9999,7 +10259,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10011,7 +10271,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10024,7 +10284,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 1}
+	return file_agent_proto_rawDescGZIP(), []int{73, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -10044,7 +10304,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10056,7 +10316,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10069,7 +10329,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 2}
+	return file_agent_proto_rawDescGZIP(), []int{73, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -10096,7 +10356,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10108,7 +10368,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10121,7 +10381,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 3}
+	return file_agent_proto_rawDescGZIP(), []int{73, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -10152,7 +10412,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10164,7 +10424,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10177,7 +10437,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 4}
+	return file_agent_proto_rawDescGZIP(), []int{73, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -10228,7 +10488,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10240,7 +10500,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10253,7 +10513,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 5}
+	return file_agent_proto_rawDescGZIP(), []int{73, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -10297,7 +10557,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10309,7 +10569,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10322,7 +10582,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 6}
+	return file_agent_proto_rawDescGZIP(), []int{73, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -10464,7 +10724,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xd3\b\n" +
+	"\x05value\"\x89\t\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -10502,7 +10762,8 @@ const file_agent_proto_rawDesc = "" +
 	"guestAgent\x12 \n" +
 	"\vstore_disks\x18\xf7\x03 \x01(\x05R\n" +
 	"storeDisks\x12\x1a\n" +
-	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\x12 \n" +
+	"\bstore_gb\x18\xf8\x03 \x01(\x05R\astoreGb\x124\n" +
+	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.BootDeviceR\adevices\x12 \n" +
 	"\vlog_console\x18\xf9\x03 \x01(\bR\n" +
 	"logConsole\x124\n" +
 	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\"<\n" +
@@ -10939,7 +11200,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\x92\x02\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xc8\x02\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -10953,7 +11214,33 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
 	"repository\x12*\n" +
-	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\"o\n" +
+	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x124\n" +
+	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\"\xcd\x03\n" +
+	"\n" +
+	"HostDevice\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1a\n" +
+	"\bidentity\x18\x03 \x01(\tR\bidentity\x12\x16\n" +
+	"\x06vendor\x18\x04 \x01(\tR\x06vendor\x12\x18\n" +
+	"\aproduct\x18\x05 \x01(\tR\aproduct\x12\x1c\n" +
+	"\tsubsystem\x18\x06 \x01(\tR\tsubsystem\x12\x16\n" +
+	"\x06serial\x18\a \x01(\tR\x06serial\x12\x18\n" +
+	"\amembers\x18\b \x03(\tR\amembers\x12\x18\n" +
+	"\aaliases\x18\t \x03(\tR\aaliases\x12 \n" +
+	"\vdescription\x18\n" +
+	" \x01(\tR\vdescription\x12\x1b\n" +
+	"\tnuma_node\x18\v \x01(\x05R\bnumaNode\x12\x18\n" +
+	"\arefusal\x18\f \x01(\tR\arefusal\x12\x18\n" +
+	"\aparents\x18\r \x03(\tR\aparents\x12\x10\n" +
+	"\x03gpu\x18\x0e \x01(\bR\x03gpu\x12\x18\n" +
+	"\anetwork\x18\x0f \x01(\bR\anetwork\x12)\n" +
+	"\x10virtual_function\x18\x10 \x01(\bR\x0fvirtualFunction\x12\x19\n" +
+	"\bsize_mib\x18\x11 \x01(\x03R\asizeMib\"L\n" +
+	"\n" +
+	"BootDevice\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1a\n" +
+	"\bidentity\x18\x03 \x01(\tR\bidentity\"o\n" +
 	"\tNATStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x124\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x1e.mica.agent.v1.NATStatus.StateR\x05state\"\x1c\n" +
@@ -11311,7 +11598,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 130)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 132)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -11379,88 +11666,90 @@ var file_agent_proto_goTypes = []any{
 	(*KeptGuests)(nil),                // 63: mica.agent.v1.KeptGuests
 	(*KeptGuest)(nil),                 // 64: mica.agent.v1.KeptGuest
 	(*HostStatus)(nil),                // 65: mica.agent.v1.HostStatus
-	(*NATStatus)(nil),                 // 66: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 67: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 68: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 69: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 70: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 71: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 72: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 73: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 74: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),             // 75: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 76: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 77: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 78: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 79: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 80: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 81: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 82: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 83: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 84: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 85: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 86: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 87: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 88: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 89: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 90: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 91: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 92: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 93: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 94: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 95: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 96: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 97: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 98: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 99: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 100: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 101: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 102: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 103: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 104: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 105: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 106: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 107: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 108: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 109: mica.agent.v1.ConnectKeysReply
-	nil,                               // 110: mica.agent.v1.Measurement.ValuesEntry
-	nil,                               // 111: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 112: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 113: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 114: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 115: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 116: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 117: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 118: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 119: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 120: mica.agent.v1.Balancer.Target
-	nil,                               // 121: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 122: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 123: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 124: mica.agent.v1.NodeStatus.Health
-	nil,                               // 125: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 126: mica.agent.v1.Metadata.NoticesEntry
-	nil,                               // 127: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 128: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 129: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 130: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 131: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 132: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 133: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 134: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 135: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 136: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*HostDevice)(nil),                // 66: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 67: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 68: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 69: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 70: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 71: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 72: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 73: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 74: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 75: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 76: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),             // 77: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 78: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 79: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 80: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 81: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 82: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 83: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 84: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 85: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 86: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 87: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 88: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 89: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 90: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 91: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 92: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 93: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 94: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 95: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 96: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 97: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 98: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 99: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 100: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 101: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 102: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 103: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 104: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 105: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 106: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 107: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 108: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 109: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 110: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 111: mica.agent.v1.ConnectKeysReply
+	nil,                               // 112: mica.agent.v1.Measurement.ValuesEntry
+	nil,                               // 113: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 114: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 115: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 116: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 117: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 118: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 119: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 120: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 121: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 122: mica.agent.v1.Balancer.Target
+	nil,                               // 123: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 124: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 125: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 126: mica.agent.v1.NodeStatus.Health
+	nil,                               // 127: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 128: mica.agent.v1.Metadata.NoticesEntry
+	nil,                               // 129: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 130: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 131: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 132: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 133: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 134: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 135: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 136: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 137: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 138: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	110, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	112, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	18,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	62,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	101, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	103, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	16,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	20,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	72,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	74,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	19,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -11489,121 +11778,123 @@ var file_agent_proto_depIdxs = []int32{
 	27,  // 34: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	28,  // 35: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	26,  // 36: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	23,  // 37: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 38: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	22,  // 39: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	38,  // 40: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 41: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	30,  // 42: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 43: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	29,  // 44: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	32,  // 45: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	111, // 46: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	113, // 47: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	118, // 48: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	112, // 49: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	123, // 50: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	125, // 51: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	36,  // 52: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	35,  // 53: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	126, // 54: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	37,  // 55: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	41,  // 56: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	45,  // 57: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	43,  // 58: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	55,  // 59: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	52,  // 60: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	48,  // 61: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	50,  // 62: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	54,  // 63: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	49,  // 64: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	56,  // 65: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	61,  // 66: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	52,  // 67: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	67,  // 68: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	70,  // 69: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	66,  // 70: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	33,  // 71: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	71,  // 72: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	25,  // 73: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	63,  // 74: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	65,  // 75: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	64,  // 76: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	22,  // 77: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	38,  // 78: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	38,  // 79: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	3,   // 80: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	69,  // 81: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	68,  // 82: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 83: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 84: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 85: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	89,  // 86: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	90,  // 87: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	93,  // 88: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	94,  // 89: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	97,  // 90: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	98,  // 91: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	88,  // 92: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	84,  // 93: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	86,  // 94: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	87,  // 95: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	81,  // 96: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	82,  // 97: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	83,  // 98: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	91,  // 99: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	75,  // 100: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	92,  // 101: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	73,  // 102: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	74,  // 103: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	76,  // 104: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	78,  // 105: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	80,  // 106: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	127, // 107: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	128, // 108: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	129, // 109: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	130, // 110: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	131, // 111: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	132, // 112: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	133, // 113: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	134, // 114: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	96,  // 115: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	100, // 116: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	96,  // 117: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	103, // 118: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	135, // 119: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	136, // 120: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	114, // 121: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	121, // 122: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	116, // 123: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	117, // 124: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	115, // 125: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	115, // 126: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	122, // 127: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	119, // 128: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	120, // 129: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	124, // 130: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 131: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	102, // 132: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	106, // 133: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	102, // 134: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	104, // 135: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	39,  // 136: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	108, // 137: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 138: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 139: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	102, // 140: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	107, // 141: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	102, // 142: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	105, // 143: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	40,  // 144: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	109, // 145: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 146: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	139, // [139:147] is the sub-list for method output_type
-	131, // [131:139] is the sub-list for method input_type
-	131, // [131:131] is the sub-list for extension type_name
-	131, // [131:131] is the sub-list for extension extendee
-	0,   // [0:131] is the sub-list for field type_name
+	67,  // 37: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	23,  // 38: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 39: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	22,  // 40: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	38,  // 41: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 42: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	30,  // 43: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 44: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	29,  // 45: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	32,  // 46: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	113, // 47: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	115, // 48: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	120, // 49: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	114, // 50: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	125, // 51: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	127, // 52: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	36,  // 53: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	35,  // 54: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	128, // 55: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	37,  // 56: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	41,  // 57: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	45,  // 58: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	43,  // 59: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	55,  // 60: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	52,  // 61: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	48,  // 62: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	50,  // 63: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	54,  // 64: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	49,  // 65: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	56,  // 66: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	61,  // 67: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	52,  // 68: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	69,  // 69: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	72,  // 70: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	68,  // 71: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	33,  // 72: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	73,  // 73: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	25,  // 74: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	63,  // 75: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	65,  // 76: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	64,  // 77: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	22,  // 78: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	38,  // 79: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	38,  // 80: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	66,  // 81: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	3,   // 82: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	71,  // 83: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	70,  // 84: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 85: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 86: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 87: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	91,  // 88: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	92,  // 89: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	95,  // 90: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	96,  // 91: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	99,  // 92: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	100, // 93: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	90,  // 94: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	86,  // 95: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	88,  // 96: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	89,  // 97: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	83,  // 98: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	84,  // 99: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	85,  // 100: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	93,  // 101: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	77,  // 102: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	94,  // 103: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	75,  // 104: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	76,  // 105: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	78,  // 106: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	80,  // 107: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	82,  // 108: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	129, // 109: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	130, // 110: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	131, // 111: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	132, // 112: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	133, // 113: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	134, // 114: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	135, // 115: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	136, // 116: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	98,  // 117: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	102, // 118: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	98,  // 119: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	105, // 120: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	137, // 121: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	138, // 122: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	116, // 123: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	123, // 124: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	118, // 125: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	119, // 126: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	117, // 127: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	117, // 128: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	124, // 129: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	121, // 130: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	122, // 131: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	126, // 132: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 133: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	104, // 134: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	108, // 135: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	104, // 136: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	106, // 137: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	39,  // 138: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	110, // 139: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 140: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 141: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	104, // 142: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	109, // 143: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	104, // 144: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	107, // 145: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	40,  // 146: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	111, // 147: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 148: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	141, // [141:149] is the sub-list for method output_type
+	133, // [133:141] is the sub-list for method input_type
+	133, // [133:133] is the sub-list for extension type_name
+	133, // [133:133] is the sub-list for extension extendee
+	0,   // [0:133] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -11641,7 +11932,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[65].OneofWrappers = []any{
+	file_agent_proto_msgTypes[67].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -11664,7 +11955,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[71].OneofWrappers = []any{
+	file_agent_proto_msgTypes[73].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -11680,7 +11971,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   130,
+			NumMessages:   132,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
