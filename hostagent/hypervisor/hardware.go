@@ -1,6 +1,10 @@
 package hypervisor
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/micacloud/mica/internal/cpuarch"
+)
 
 // Nesting says whether a guest sees the processor's virtualization extensions (svm or vmx).
 type Nesting int
@@ -14,7 +18,12 @@ const (
 
 // Host holds the settings that all guests of a host share.
 type Host struct {
-	Emulator string // absolute path of QEMU; empty: the hypervisor's choice
+	// Arch is the architecture of all guests of the host. Empty means x86-64.
+	Arch cpuarch.Arch
+	// GuestCPUs lists the processors that guests may run on, such as "4-7". It is set on a board with several kinds of cores,
+	// and names cores of one kind. Empty means all processors.
+	GuestCPUs string
+	Emulator  string // absolute path of QEMU; empty: the hypervisor's choice
 	// CPU names the processor that guests see under KVM, vendor first. It is empty under TCG.
 	CPU string
 	// Nested gives nested virtualization to guests that do not specify it.
@@ -31,6 +40,9 @@ type Configured interface {
 	// Host returns the settings. They do not change while the process runs.
 	Host() Host
 }
+
+// ARM64 reports whether the guest is an arm64 machine. Such a guest always has UEFI.
+func (s Spec) ARM64() bool { return s.Host.Arch == cpuarch.ARM64 }
 
 // Nests reports whether the guest sees the processor's virtualization extensions.
 func (s Spec) Nests() bool {

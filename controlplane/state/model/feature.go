@@ -17,6 +17,8 @@ const (
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureVerifiedImports: the agent verifies the checksums of imported disks, and imports uploaded files.
 	FeatureVerifiedImports = "verified-imports"
+	// FeatureARM64: the host boots arm64 guests. An earlier release on an arm64 machine reports the architecture, but cannot.
+	FeatureARM64 = "arm64-guests"
 	// FeatureNested: guests can run virtual machines.
 	FeatureNested = "nested-virtualization"
 )

@@ -7,6 +7,10 @@ import (
 
 // cpu gives a guest the host's own processor under KVM, and every feature of the emulator under TCG.
 func cpu(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if spec.ARM64() {
+		d.CPU = arm64CPU(spec)
+		return
+	}
 	d.CPU = &libvirtxml.DomainCPU{Mode: "maximum"}
 	if spec.Accel == hypervisor.KVM {
 		d.CPU = &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none", Migratable: "on"}

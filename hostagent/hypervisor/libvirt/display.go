@@ -13,6 +13,9 @@ func display(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		return
 	}
 	d.Devices.Videos[0].Model = libvirtxml.DomainVideoModel{Type: "vga"}
+	if spec.ARM64() {
+		d.Devices.Videos[0].Model.Type = "virtio"
+	}
 	d.Devices.Graphics = []libvirtxml.DomainGraphic{{VNC: &libvirtxml.DomainGraphicVNC{
 		Listeners: []libvirtxml.DomainGraphicListener{{Socket: &libvirtxml.DomainGraphicListenerSocket{}}},
 	}}}

@@ -1,7 +1,6 @@
 package libvirt
 
 import (
-	"cmp"
 	"fmt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -17,11 +16,13 @@ var devices = []device{smbios, loader, cpu, disks, nics, console, display, rng, 
 // DomainXML returns the definition of a guest. Nothing in it is left for libvirt or
 // QEMU to find out by looking into a file that a guest has written.
 func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
+	if spec.ARM64() && spec.UEFI == nil {
+		return "", fmt.Errorf("domain of %s: an arm64 guest can only boot with UEFI", spec.Instance)
+	}
 	meta, err := metadataXML(spec.Instance, spec.Epoch, spec.TPM())
 	if err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
-	off := &libvirtxml.DomainPMPolicy{Enabled: "no"}
 	d := &libvirtxml.Domain{
 		Type:     virtType(spec.Accel),
 		Name:     DomainName(prefix, spec.Instance),
@@ -29,21 +30,16 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 		Metadata: &libvirtxml.DomainMetadata{XML: meta},
 		Memory:   &libvirtxml.DomainMemory{Value: uint(spec.MemoryMiB), Unit: "MiB"},
 		VCPU:     &libvirtxml.DomainVCPU{Placement: "static", Value: uint(spec.VCPUs)},
-		OS:       &libvirtxml.DomainOS{Type: &libvirtxml.DomainOSType{Arch: "x86_64", Machine: cmp.Or(spec.Machine, "q35"), Type: "hvm"}},
-		Features: &libvirtxml.DomainFeatureList{ACPI: &libvirtxml.DomainFeature{}, APIC: &libvirtxml.DomainFeatureAPIC{}},
-		Clock: &libvirtxml.DomainClock{Offset: "utc", Timer: []libvirtxml.DomainTimer{
-			{Name: "rtc", TickPolicy: "catchup"}, {Name: "pit", TickPolicy: "delay"}, {Name: "hpet", Present: "no"},
-		}},
 		// A guest that ends stays defined and off, and libvirt remembers why.
 		OnPoweroff: "destroy",
 		OnReboot:   "restart",
 		OnCrash:    "destroy",
-		PM:         &libvirtxml.DomainPM{SuspendToMem: off, SuspendToDisk: off}, // nobody could wake it
 		Devices: &libvirtxml.DomainDeviceList{
 			Emulator:    spec.Host.Emulator,
 			Controllers: []libvirtxml.DomainController{{Type: "usb", Model: "none"}},
 		},
 	}
+	board(d, spec)
 	for _, add := range devices {
 		add(d, spec)
 	}

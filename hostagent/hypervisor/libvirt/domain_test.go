@@ -14,6 +14,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
 func goldenSpecs() map[string]hypervisor.Spec {
@@ -39,7 +40,16 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	tuned.VNC, tuned.VCPUs, tuned.Threads, tuned.IOThreads, tuned.MaxNICs = false, 8, 2, 2, 0
 	tuned.NICs = []hypervisor.NIC{{Tap: "tap6789abcdef0", MAC: "02:11:22:33:44:55", Queues: 8}}
 	tuned.Host = hypervisor.Host{Emulator: "/usr/bin/qemu-system-x86_64", CPU: "AuthenticAMD 25-1-1", Nested: true}
-	return map[string]hypervisor.Spec{"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi, "kvm-amd-threads-queues": tuned}
+	arm := plain
+	arm.Host, arm.Threads = hypervisor.Host{Arch: cpuarch.ARM64}, 1
+	arm.UEFI = &hypervisor.UEFI{Code: "/usr/share/AAVMF/AAVMF_CODE.fd", Variables: uefi.UEFI.Variables}
+	board := arm
+	board.Accel, board.VNC, board.MaxNICs, board.Host.GuestCPUs = hypervisor.KVM, true, 2, "4-7"
+	board.UEFI = &hypervisor.UEFI{Code: arm.UEFI.Code, Variables: arm.UEFI.Variables, TPM: uefi.UEFI.TPM}
+	return map[string]hypervisor.Spec{
+		"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi, "kvm-amd-threads-queues": tuned,
+		"arm64-tcg": arm, "arm64-kvm-vnc-tpm": board,
+	}
 }
 
 // TestEveryDeviceOnAPort names a kind of device that would take a spare PCIe port, which is meant for an

@@ -216,7 +216,7 @@ func (d *Driver) vnc(ctx context.Context, a hypervisor.Accel) bool {
 	}
 	err := d.conn.call(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
 		caps, err = l.ConnectGetDomainCapabilities(emulator,
-			golibvirt.OptString{"x86_64"}, golibvirt.OptString{"q35"}, golibvirt.OptString{virtType(a)}, 0)
+			golibvirt.OptString{d.opt.Host.Arch.QEMU()}, golibvirt.OptString{d.opt.Host.Arch.Machine()}, golibvirt.OptString{virtType(a)}, 0)
 		return err
 	})
 	return err == nil && hasVNC(caps)

@@ -9,6 +9,7 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/cpuarch"
 	"libvirt.org/go/libvirtxml"
 )
 
@@ -21,7 +22,7 @@ func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, er
 		if err != nil {
 			return nil, fmt.Errorf("list the machine types of %s: %w", d.opt.Host.Emulator, err)
 		}
-		return machinesInHelp(string(help)), nil
+		return machinesInHelp(string(help), d.opt.Host.Arch), nil
 	}
 	var text string
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
@@ -31,19 +32,19 @@ func (d *Driver) Machines(ctx context.Context, a hypervisor.Accel) ([]string, er
 	if err != nil {
 		return nil, err
 	}
-	return machinesOf(text, virtType(a))
+	return machinesOf(text, virtType(a), d.opt.Host.Arch)
 }
 
-// machinesOf reads the versions of q35 from libvirt's capabilities. "q35" itself is another
-// one on each host.
-func machinesOf(capabilities, virtType string) ([]string, error) {
+// machinesOf reads the versions of an architecture's machine type from libvirt's capabilities. It leaves out the aliases
+// "q35" and "virt", which mean a different version on each host.
+func machinesOf(capabilities, virtType string, arch cpuarch.Arch) ([]string, error) {
 	var caps libvirtxml.Caps
 	if err := caps.Unmarshal(capabilities); err != nil {
 		return nil, err
 	}
 	var out []string
 	for _, g := range caps.Guests {
-		if g.OSType != "hvm" || g.Arch.Name != "x86_64" {
+		if g.OSType != "hvm" || g.Arch.Name != arch.QEMU() {
 			continue
 		}
 		all := g.Arch.Machines
@@ -53,7 +54,7 @@ func machinesOf(capabilities, virtType string) ([]string, error) {
 			}
 		}
 		for _, m := range all {
-			if strings.HasPrefix(m.Name, "pc-q35-") {
+			if strings.HasPrefix(m.Name, arch.MachinePrefix()) {
 				out = append(out, m.Name)
 			}
 		}
@@ -62,11 +63,11 @@ func machinesOf(capabilities, virtType string) ([]string, error) {
 	return slices.Compact(out), nil
 }
 
-// machinesInHelp reads the versions of q35 from the output of QEMU's "-machine help".
-func machinesInHelp(help string) []string {
+// machinesInHelp reads the same versions from the output of QEMU's "-machine help".
+func machinesInHelp(help string, arch cpuarch.Arch) []string {
 	var out []string
 	for line := range strings.Lines(help) {
-		if strings.HasPrefix(line, "pc-q35-") {
+		if strings.HasPrefix(line, arch.MachinePrefix()) {
 			out = append(out, strings.Fields(line)[0])
 		}
 	}

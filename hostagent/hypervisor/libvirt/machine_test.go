@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
 func TestMachinesOf(t *testing.T) {
@@ -16,7 +17,7 @@ func TestMachinesOf(t *testing.T) {
   <domain type='qemu'/><domain type='kvm'><machine>pc-q35-7.2</machine></domain>
 </arch></guest></capabilities>`
 	for virtType, want := range map[string][]string{"qemu": {"pc-q35-6.1", "pc-q35-7.2"}, "kvm": {"pc-q35-7.2"}} {
-		if got, err := machinesOf(caps, virtType); err != nil || !slices.Equal(got, want) {
+		if got, err := machinesOf(caps, virtType, cpuarch.X86); err != nil || !slices.Equal(got, want) {
 			t.Errorf("%s: %v, %v", virtType, got, err)
 		}
 	}

@@ -42,7 +42,7 @@ func queuesOf(i libvirtxml.DomainInterface) uint {
 }
 
 // ports adds the PCIe root ports of the devices that a guest may get later: QEMU can plug
-// nothing into q35's root bus, and no port into a running machine. libvirt gives each
+// nothing into the root bus, and no port into a running machine. libvirt gives each
 // device a port of its own, and would add none except those that are there at the start.
 func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	spare := max(spec.MaxNICs-len(spec.NICs), 0) + max(spec.MaxDisks-len(spec.Disks), 0)
@@ -60,6 +60,9 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 // A test names a device that is missing here.
 func onPorts(d *libvirtxml.DomainDeviceList) int {
 	n := len(d.Disks) + len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
+	if len(d.Videos) > 0 && d.Videos[0].Model.Type == "virtio" {
+		n++
+	}
 	if d.MemBalloon != nil {
 		n++
 	}

@@ -29,12 +29,17 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		return nil, fmt.Errorf("the guest is %s of type %s, expected %s of type %s", theirs.UUID, theirs.Type, d.UUID, d.Type)
 	case x == nil || theirs.OS == nil || theirs.OS.Type == nil:
 		return nil, errors.New("the guest has no devices")
+	case theirs.OS.Type.Arch != d.OS.Type.Arch:
+		return nil, fmt.Errorf("the guest's architecture is %s, but this host runs %s guests", theirs.OS.Type.Arch, d.OS.Type.Arch)
 	case len(x.Disks) != len(y.Disks) || len(x.Interfaces) != len(y.Interfaces) || len(x.RNGs) != len(y.RNGs) || len(x.Panics) != len(y.Panics) || len(x.TPMs) != len(y.TPMs) || len(x.Graphics) > 1:
 		return nil, errors.New("the guest's devices differ from the assigned devices")
 	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(theirs) != smm(&d):
 		return nil, errors.New("the guest was booted with a different kind of firmware than this host would use")
 	}
 	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
+	if theirs.Features != nil {
+		d.Features.GIC = theirs.Features.GIC
+	}
 	y.Controllers, y.Videos = x.Controllers, x.Videos
 	y.Graphics = nil
 	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with

@@ -24,7 +24,11 @@ func tpm(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.TPM() == "" {
 		return
 	}
-	d.Devices.TPMs = []libvirtxml.DomainTPM{{Model: "tpm-crb", Backend: &libvirtxml.DomainTPMBackend{
+	model := "tpm-crb"
+	if spec.ARM64() {
+		model = "tpm-tis"
+	}
+	d.Devices.TPMs = []libvirtxml.DomainTPM{{Model: model, Backend: &libvirtxml.DomainTPMBackend{
 		Emulator: &libvirtxml.DomainTPMBackendEmulator{Version: "2.0"},
 	}}}
 }

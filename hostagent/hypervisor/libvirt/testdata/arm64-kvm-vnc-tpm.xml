@@ -1,0 +1,84 @@
+<domain type="kvm">
+  <name>mica-i-0123456789abcdef0</name>
+  <uuid>ec2bb8d0-e8c7-833b-9bdc-3eef7f125d96</uuid>
+  <metadata><mica:boot xmlns:mica="https://github.com/micacloud/mica/xmlns/boot/1" instance="i-0123456789abcdef0" epoch="3" tpm="/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.tpm"/></metadata>
+  <memory unit="MiB">1024</memory>
+  <vcpu placement="static" cpuset="4-7">2</vcpu>
+  <sysinfo type="smbios">
+    <system>
+      <entry name="manufacturer">Mica</entry>
+      <entry name="product">Mica instance</entry>
+      <entry name="serial">ec2bb8d0-e8c7-833b-9bdc-3eef7f125d96</entry>
+      <entry name="uuid">ec2bb8d0-e8c7-833b-9bdc-3eef7f125d96</entry>
+    </system>
+    <baseBoard>
+      <entry name="manufacturer">Mica</entry>
+      <entry name="asset">i-0123456789abcdef0</entry>
+    </baseBoard>
+  </sysinfo>
+  <os>
+    <type arch="aarch64" machine="virt">hvm</type>
+    <loader readonly="yes" type="pflash">/usr/share/AAVMF/AAVMF_CODE.fd</loader>
+    <nvram>/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.vars</nvram>
+    <smbios mode="sysinfo"></smbios>
+  </os>
+  <features>
+    <acpi></acpi>
+  </features>
+  <cpu mode="host-passthrough" check="none">
+    <topology sockets="1" cores="2" threads="1"></topology>
+  </cpu>
+  <clock offset="utc"></clock>
+  <on_poweroff>destroy</on_poweroff>
+  <on_reboot>restart</on_reboot>
+  <on_crash>destroy</on_crash>
+  <devices>
+    <disk type="file" device="disk">
+      <driver name="qemu" type="qcow2" cache="writeback" error_policy="enospace" rerror_policy="report" discard="unmap"></driver>
+      <source file="/var/lib/mica/volumes/vol-0aaaaaaaaaaaaaaaa.qcow2"></source>
+      <backingStore type="file">
+        <format type="qcow2"></format>
+        <source file="/var/lib/mica/images/sha256-00ff.qcow2">
+          <seclabel model="dac" relabel="no"></seclabel>
+        </source>
+        <backingStore></backingStore>
+      </backingStore>
+      <target dev="vda" bus="virtio"></target>
+      <serial>vol0aaaaaaaaaaaaaaaa</serial>
+      <boot order="1"></boot>
+    </disk>
+    <controller type="usb" model="none"></controller>
+    <controller type="pci" index="1" model="pcie-root-port"></controller>
+    <controller type="pci" index="2" model="pcie-root-port"></controller>
+    <controller type="pci" index="3" model="pcie-root-port"></controller>
+    <controller type="pci" index="4" model="pcie-root-port"></controller>
+    <controller type="pci" index="5" model="pcie-root-port"></controller>
+    <controller type="pci" index="6" model="pcie-root-port"></controller>
+    <interface type="ethernet">
+      <mac address="02:11:22:33:44:55"></mac>
+      <target dev="tap6789abcdef0" managed="no"></target>
+      <model type="virtio"></model>
+      <rom enabled="no"></rom>
+    </interface>
+    <serial type="unix">
+      <source mode="bind" path="/run/mica/consoles/i-0123456789abcdef0.sock"></source>
+      <target port="0"></target>
+      <log file="/var/lib/mica/instances/i-0123456789abcdef0/console.log" append="on"></log>
+    </serial>
+    <tpm model="tpm-tis">
+      <backend type="emulator" version="2.0"></backend>
+    </tpm>
+    <graphics type="vnc">
+      <listen type="socket"></listen>
+    </graphics>
+    <video>
+      <model type="virtio"></model>
+    </video>
+    <memballoon model="virtio" autodeflate="on" freePageReporting="on">
+      <stats period="10"></stats>
+    </memballoon>
+    <rng model="virtio">
+      <backend model="random">/dev/urandom</backend>
+    </rng>
+  </devices>
+</domain>
