@@ -28,8 +28,9 @@ func sshCommand() *cobra.Command {
 	var o sshOptions
 	c := &cobra.Command{
 		Use: "ssh NAME|ID [-- COMMAND...]", Short: "Log in to an instance with SSH", Args: cobra.MinimumNArgs(1),
-		Long: "Log in to an instance at its public address. If it has none, connect through its VPC's network namespace on\n" +
-			"a server, or through an EC2 Instance Connect Endpoint from another machine. Security groups apply in all cases.\n" +
+		Long: "Log in to an instance at its public address. If it has none, connect through an EC2 Instance Connect Endpoint.\n" +
+			"On a server that is also the instance's host, connect through the VPC's network namespace instead, which\n" +
+			"bypasses security groups.\n" +
 			"If the instance has just started, wait until it accepts logins.\n\n" +
 			"Host keys are stored in ~/.ssh/known_hosts_mica by instance ID instead of by address. The first connection\n" +
 			"trusts the keys that cloud-init printed on the console, if there are any.",

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"os/exec"
 	"strings"
 	"time"
 
@@ -87,13 +88,21 @@ func (c *adminClient) sshTarget(cmd *cobra.Command, e *adminapi.Explanation, tun
 		_ = c.do(ctx, http.MethodGet, "/v1/instances/"+i.ID+"/host-keys", nil, &on)
 		return on.Keys
 	}
-	if tunnel {
+	if t.address != "" && !tunnel {
+		return t, nil
+	}
+	namespace := plan.NamespaceName(c.cfg.NamePrefix, i.VPC)
+	if tunnel || len(e.Interfaces) == 0 || !hasLink(cmd.Context(), namespace, plan.TapName(c.cfg.NamePrefix, e.Interfaces[0].ID)) {
 		return t, t.useTunnel(cmd, i.PrivateIP)
 	}
-	if t.address == "" {
-		t.address, t.namespace = i.PrivateIP, plan.NamespaceName(c.cfg.NamePrefix, i.VPC)
-	}
+	t.address, t.namespace = i.PrivateIP, namespace
 	return t, nil
+}
+
+// hasLink reports whether a network namespace of this machine has a link. Only the namespace on a guest's own host gets
+// the guest's replies, because every host has the VPC's router address.
+func hasLink(ctx context.Context, namespace, link string) bool {
+	return exec.CommandContext(ctx, "ip", "-netns", namespace, "link", "show", "dev", link).Run() == nil
 }
 
 func (c *awsClient) sshTarget(cmd *cobra.Command, i *instance, tunnel bool) (*sshTarget, error) {

@@ -323,6 +323,23 @@ func TestServicesOfTheNamespace(t *testing.T) {
 	}
 }
 
+// mica ssh runs ssh in the VPC's namespace if the guest has no public address.
+func TestNamespaceConnectsToAGuest(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	w.boot()
+	w.guests[eniID(0xc)].listen(22)
+	var c net.Conn
+	must(t, w.k.InNamespace(vpcID(1), func() (err error) {
+		c, err = net.DialTimeout("tcp4", "10.7.2.12:22", 20*time.Second)
+		return err
+	}))
+	defer c.Close()
+	if !talks(c) {
+		t.Error("the guest's replies do not arrive")
+	}
+}
+
 // dhcpServer hears DHCP requests in the VPC's namespace.
 func (w *world) dhcpServer(vpc string) *net.UDPConn {
 	var c *net.UDPConn

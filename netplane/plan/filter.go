@@ -150,6 +150,7 @@ func (n *nsBuilder) serviceRules() []string {
 		out = append(out, fmt.Sprintf("-i %s -m set ! --match-set %s src,src -j DROP", BridgeName(s.ID), pairsSet(s.ID)))
 	}
 	out = append(out,
+		"-p tcp -m conntrack --ctstate ESTABLISHED --ctdir REPLY -j ACCEPT", // to the operator's mica ssh
 		"-p udp -m udp --sport 68 --dport 67 -j ACCEPT",
 		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 80 -j ACCEPT", MetadataAddress),
 		fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 443 -j ACCEPT", MetadataAddress), // the API
