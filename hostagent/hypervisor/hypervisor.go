@@ -106,6 +106,9 @@ type Spec struct {
 	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
 	Template bool
 
+	Pinning   *Pinning // nil: the guest runs on the host's shared CPUs
+	Burstable bool     // it gets a lower CPU weight, if the host can set one
+
 	// Threads per core, in one socket. It divides VCPUs. 0 gives each vCPU its own socket.
 	Threads int
 	Nesting Nesting
@@ -113,7 +116,8 @@ type Spec struct {
 	IOThreads int
 
 	// The rest is set by the hypervisor, not by the caller.
-	Host Host
+	Host   Host
+	Tuning Tuning
 	// IdleIOThreads keeps the disks in the main loop. The threads still exist, because a migration cannot change their number.
 	IdleIOThreads bool
 }

@@ -33,6 +33,9 @@ type Host struct {
 	// VCPURatio and MemoryPercent are the host's own overcommit; 0 is the policy's.
 	VCPURatio, MemoryPercent int
 
+	// Nodes is what it has left for dedicated guests. If it is nil, Place asks Hosts when a request needs it.
+	Nodes []Node
+
 	// Of the storage of its volumes: its size (0 is not known, and no bound), what is free, and
 	// by how much the volumes can still grow.
 	DiskMiB, FreeMiB, GrowthMiB int
@@ -197,6 +200,7 @@ type Request struct {
 	MemoryMiB int
 	DiskMiB   int // of the volume that is made for each boot; 0: it has one
 	Min, Max  int
+	Cores     Cores
 	Tenancy   Tenancy
 	Group     *Group
 	// Slots are capacity reservations' that the boots may take, in the order in which
@@ -218,8 +222,9 @@ type Slot struct {
 // Assignment is where one boot goes.
 type Assignment struct {
 	Host        string
-	Partition   int    // of the placement group, from 1; 0 is none
-	Reservation string // whose slot it takes; empty is none
+	Partition   int      // of the placement group, from 1; 0 is none
+	Reservation string   // whose slot it takes; empty is none
+	Pinning     *Pinning // nil unless the request has Cores
 	Why         string
 }
 

@@ -11,6 +11,8 @@ const (
 	FeatureCeph             = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
 	// FeatureHardware: guests get their Boot's Hardware.
 	FeatureHardware = "guest-hardware"
+	// FeatureDedicatedCores: the host has set cores aside, and guests get their Boot's Pinning.
+	FeatureDedicatedCores = "dedicated-cores"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
 	FeatureBackups = "backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
@@ -39,6 +41,9 @@ func (s InstanceStore) MiB() int { return s.TotalGB() * 1e9 >> 20 }
 func (i *Instance) Needs() (features []string) {
 	if i.Hibernation {
 		features = append(features, FeatureSavedMemory)
+	}
+	if i.CPUClass == CPUDedicated {
+		features = append(features, FeatureDedicatedCores)
 	}
 	if i.Store.Disks > 0 {
 		features = append(features, FeatureInstanceStore)

@@ -87,6 +87,8 @@ type Instance struct {
 	Hostname  string
 	ARecord   bool // its resource name leads to its address
 	Placement Placement
+	// CPUClass is what its type had at its latest start.
+	CPUClass CPUClass `since:"10"`
 	// Firmware is what its guests start by, for good; none is a BIOS.
 	Firmware []string `since:"2"`
 	// Profile is by what its guests have a role.
@@ -220,6 +222,9 @@ type Boot struct {
 	// Impaired says what the running guest lacks of its host, and what to do; empty if nothing.
 	Impaired      string    `since:"2"`
 	ImpairedSince time.Time `since:"2"`
+
+	// Pinning is set if the guest is dedicated. The boot holds those cores and huge pages until it has ended.
+	Pinning Pinning `since:"10"`
 
 	// Move is set on a boot that another host's guest moves to, or did. See lifecycle's
 	// migrate.go, which writes it.

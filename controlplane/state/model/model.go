@@ -174,6 +174,11 @@ type Host struct {
 	Repository      string `since:"2"`
 	RepositoryPlace string `since:"2"`
 
+	// Nodes is its topology as it registered. VCPUs and MemoryMiB exclude the dedicated cores and all huge pages.
+	// CoresProblem says why a part of its setting dedicated-cpus has no effect.
+	Nodes        []NUMANode `since:"10"`
+	CoresProblem string     `since:"10"`
+
 	// Machine is what new guests are started with, so that they can move to all hosts of the
 	// zone. It is written by the control loops, and Failing by the lifecycle package.
 	Machine string  `since:"2"`

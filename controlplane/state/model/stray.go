@@ -19,6 +19,7 @@ type Stray struct {
 
 	VCPUs     int
 	MemoryMiB int
+	Pinning   Pinning `since:"10"`
 	// Addresses are the private ones, by subnet: Key(subnet, address). Public are those that
 	// stand for them.
 	Addresses []string

@@ -1,0 +1,27 @@
+package hypervisor
+
+import "slices"
+
+// Pinning gives a guest whole cores and huge pages of one NUMA node.
+type Pinning struct {
+	Node    int
+	VCPUs   []int // the host CPU of each vCPU
+	Idle    []int // the other threads of those cores, which nothing may use
+	PageKiB int   // the size of the huge pages that back all of its memory
+}
+
+// CPUs returns all host CPUs that the guest holds, sorted. It is nil if p is nil.
+func (p *Pinning) CPUs() []int {
+	if p == nil {
+		return nil
+	}
+	return slices.Sorted(slices.Values(slices.Concat(p.VCPUs, p.Idle)))
+}
+
+// Tuning is how a host schedules the threads of a guest. The guest cannot see it, so it can differ after a migration.
+type Tuning struct {
+	// SharedCPUs lists the host CPUs for all threads that Pinning does not place, such as "0-3,8". Empty is any CPU.
+	SharedCPUs string
+	// Shares is the guest's CPU weight, in the unit of the host's cgroup version. 0 is the default weight.
+	Shares int
+}
