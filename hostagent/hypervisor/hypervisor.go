@@ -103,6 +103,7 @@ type Spec struct {
 	ConsoleLog    string
 	VNC           bool // a display on a unix socket; left out where QEMU has none
 	GuestAgent    bool // a channel for qemu-guest-agent
+	Peripherals
 	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
 	Template bool
 
@@ -143,6 +144,8 @@ type Disk struct {
 	// Passphrase is that of an encrypted qcow2 file; empty: it is not encrypted.
 	Passphrase Passphrase
 	Shape
+	// Hotplugged keeps the disk on virtio in a guest with Compatible hardware, so that it can be unplugged.
+	Hotplugged bool
 	// Name orders a guest's disks, which get their names in the order in which it finds them:
 	// vdb, vdc and so on, vda being the first. Empty, or another's: the next that is free.
 	Name string

@@ -170,7 +170,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24, 0}
+	return file_agent_proto_rawDescGZIP(), []int{25, 0}
 }
 
 type NATStatus_State int32
@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 0}
+	return file_agent_proto_rawDescGZIP(), []int{64, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65, 0}
+	return file_agent_proto_rawDescGZIP(), []int{66, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67, 0}
+	return file_agent_proto_rawDescGZIP(), []int{68, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68, 0}
+	return file_agent_proto_rawDescGZIP(), []int{69, 0}
 }
 
 type Measurements struct {
@@ -2197,6 +2197,7 @@ type Hardware struct {
 	Nested        Hardware_Nested        `protobuf:"varint,3,opt,name=nested,proto3,enum=mica.agent.v1.Hardware_Nested" json:"nested,omitempty"` // whether the guest sees svm or vmx
 	NetQueues     int32                  `protobuf:"varint,4,opt,name=net_queues,json=netQueues,proto3" json:"net_queues,omitempty"`             // pairs of queues of each interface
 	IoThreads     int32                  `protobuf:"varint,5,opt,name=io_threads,json=ioThreads,proto3" json:"io_threads,omitempty"`             // shared by all disks
+	Peripherals   *Peripherals           `protobuf:"bytes,810,opt,name=peripherals,proto3" json:"peripherals,omitempty"`                         // only for hosts with the feature "guest-peripherals"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2264,6 +2265,13 @@ func (x *Hardware) GetIoThreads() int32 {
 		return x.IoThreads
 	}
 	return 0
+}
+
+func (x *Hardware) GetPeripherals() *Peripherals {
+	if x != nil {
+		return x.Peripherals
+	}
+	return nil
 }
 
 // Pinning gives a guest whole cores and huge pages of one NUMA node.
@@ -2335,6 +2343,75 @@ func (x *Pinning) GetPageKib() int64 {
 	return 0
 }
 
+// Peripherals are a guest's optional devices.
+type Peripherals struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Tablet        bool                   `protobuf:"varint,1,opt,name=tablet,proto3" json:"tablet,omitempty"`                     // a USB tablet, if the guest has a screen
+	Compatible    bool                   `protobuf:"varint,2,opt,name=compatible,proto3" json:"compatible,omitempty"`             // SATA disks and e1000e interfaces instead of virtio
+	CdDrives      bool                   `protobuf:"varint,3,opt,name=cd_drives,json=cdDrives,proto3" json:"cd_drives,omitempty"` // two drives, for the Disks at /dev/sr0 and /dev/sr1
+	BootCd        bool                   `protobuf:"varint,4,opt,name=boot_cd,json=bootCd,proto3" json:"boot_cd,omitempty"`       // the firmware tries the CDs before the root volume
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Peripherals) Reset() {
+	*x = Peripherals{}
+	mi := &file_agent_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Peripherals) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Peripherals) ProtoMessage() {}
+
+func (x *Peripherals) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Peripherals.ProtoReflect.Descriptor instead.
+func (*Peripherals) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Peripherals) GetTablet() bool {
+	if x != nil {
+		return x.Tablet
+	}
+	return false
+}
+
+func (x *Peripherals) GetCompatible() bool {
+	if x != nil {
+		return x.Compatible
+	}
+	return false
+}
+
+func (x *Peripherals) GetCdDrives() bool {
+	if x != nil {
+		return x.CdDrives
+	}
+	return false
+}
+
+func (x *Peripherals) GetBootCd() bool {
+	if x != nil {
+		return x.BootCd
+	}
+	return false
+}
+
 // Template is a guest that the host boots once, without a network, and saves. Fast launches continue from it.
 type Template struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2347,7 +2424,7 @@ type Template struct {
 
 func (x *Template) Reset() {
 	*x = Template{}
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2359,7 +2436,7 @@ func (x *Template) String() string {
 func (*Template) ProtoMessage() {}
 
 func (x *Template) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2372,7 +2449,7 @@ func (x *Template) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Template.ProtoReflect.Descriptor instead.
 func (*Template) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19}
+	return file_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Template) GetId() string {
@@ -2407,7 +2484,7 @@ type TemplateStatus struct {
 
 func (x *TemplateStatus) Reset() {
 	*x = TemplateStatus{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2419,7 +2496,7 @@ func (x *TemplateStatus) String() string {
 func (*TemplateStatus) ProtoMessage() {}
 
 func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2432,7 +2509,7 @@ func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
 func (*TemplateStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TemplateStatus) GetId() string {
@@ -2456,13 +2533,14 @@ type Disk struct {
 	Device        string                 `protobuf:"bytes,2,opt,name=device,proto3" json:"device,omitempty"`         // as its user calls it, such as /dev/sdf
 	Attachment    string                 `protobuf:"bytes,3,opt,name=attachment,proto3" json:"attachment,omitempty"` // names this one time that the volume is attached; statuses have it as their id
 	Detach        Interface_Detach       `protobuf:"varint,4,opt,name=detach,proto3,enum=mica.agent.v1.Interface_Detach" json:"detach,omitempty"`
+	Hotplugged    bool                   `protobuf:"varint,810,opt,name=hotplugged,proto3" json:"hotplugged,omitempty"` // it is a virtio disk, also with compatible hardware
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2474,7 +2552,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2487,7 +2565,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -2518,6 +2596,13 @@ func (x *Disk) GetDetach() Interface_Detach {
 	return Interface_NO
 }
 
+func (x *Disk) GetHotplugged() bool {
+	if x != nil {
+		return x.Hotplugged
+	}
+	return false
+}
+
 // From is where a boot comes from.
 type From struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2530,7 +2615,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2542,7 +2627,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2555,7 +2640,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *From) GetHost() string {
@@ -2593,7 +2678,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2605,7 +2690,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2618,7 +2703,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -2676,7 +2761,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2688,7 +2773,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2701,7 +2786,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Interface) GetId() string {
@@ -2799,7 +2884,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2811,7 +2896,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2824,7 +2909,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -2856,7 +2941,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2868,7 +2953,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2881,7 +2966,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *NATGateway) GetId() string {
@@ -2940,7 +3025,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2952,7 +3037,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2965,7 +3050,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Balancer) GetArn() string {
@@ -3016,7 +3101,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3028,7 +3113,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3041,7 +3126,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -3109,7 +3194,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3121,7 +3206,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3134,7 +3219,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -3345,7 +3430,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3357,7 +3442,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3370,7 +3455,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -3418,7 +3503,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3430,7 +3515,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3443,7 +3528,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -3562,7 +3647,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3574,7 +3659,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3587,7 +3672,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -3629,6 +3714,12 @@ type Volume struct {
 	// the host fetches all of it at once, with or without a guest.
 	Restored bool `protobuf:"varint,700,opt,name=restored,proto3" json:"restored,omitempty"`
 	Fetch    bool `protobuf:"varint,701,opt,name=fetch,proto3" json:"fetch,omitempty"`
+	// cd says that the volume is in a CD drive. No guest can write to it, so the host fetches all of it before use.
+	Cd bool `protobuf:"varint,810,opt,name=cd,proto3" json:"cd,omitempty"`
+	// cd_from is set on an incoming CD that has to be copied from the guest's host, because a migration omits read-only
+	// disks. cd_to is set on that host, and names the host that may copy the file.
+	CdFrom *VolumeFrom `protobuf:"bytes,811,opt,name=cd_from,json=cdFrom,proto3" json:"cd_from,omitempty"`
+	CdTo   string      `protobuf:"bytes,812,opt,name=cd_to,json=cdTo,proto3" json:"cd_to,omitempty"`
 	// from is set while the volume's file is on another host and is to come here. It is copied
 	// whole, and its status says when it has arrived; guests that have the volume wait for it.
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
@@ -3641,7 +3732,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3653,7 +3744,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3666,7 +3757,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Volume) GetId() string {
@@ -3774,6 +3865,27 @@ func (x *Volume) GetFetch() bool {
 	return false
 }
 
+func (x *Volume) GetCd() bool {
+	if x != nil {
+		return x.Cd
+	}
+	return false
+}
+
+func (x *Volume) GetCdFrom() *VolumeFrom {
+	if x != nil {
+		return x.CdFrom
+	}
+	return nil
+}
+
+func (x *Volume) GetCdTo() string {
+	if x != nil {
+		return x.CdTo
+	}
+	return ""
+}
+
 func (x *Volume) GetFrom() *VolumeFrom {
 	if x != nil {
 		return x.From
@@ -3799,7 +3911,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3811,7 +3923,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3824,7 +3936,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -3851,7 +3963,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3863,7 +3975,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3876,7 +3988,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -3898,7 +4010,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3910,7 +4022,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3923,7 +4035,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -3956,18 +4068,19 @@ type Snapshot struct {
 	Source   string                 `protobuf:"bytes,330,opt,name=source,proto3" json:"source,omitempty"`                     // the snapshot with other keys that it is a copy of; empty: none
 	Key      []byte                 `protobuf:"bytes,293,opt,name=key,proto3" json:"key,omitempty"`                           // that the blocks of its line are sealed with; empty: the host asks for it
 	// begun says that its user got the answer that its moment is fixed: what a guest has written since is no part of it.
-	Begun         bool    `protobuf:"varint,295,opt,name=begun,proto3" json:"begun,omitempty"`
-	Moment        string  `protobuf:"bytes,296,opt,name=moment,proto3" json:"moment,omitempty"`      // those with the same are of one moment of one guest; empty: it is by itself
-	Rebooted      bool    `protobuf:"varint,294,opt,name=rebooted,proto3" json:"rebooted,omitempty"` // it is made while the guest, which is asked to reboot, is between shutting down and starting
-	Upload        *Upload `protobuf:"bytes,340,opt,name=upload,proto3" json:"upload,omitempty"`      // its blocks were put into the repository, and are to be made a snapshot
-	Import        *Import `protobuf:"bytes,400,opt,name=import,proto3" json:"import,omitempty"`      // it is made of a disk in a file
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Begun           bool    `protobuf:"varint,295,opt,name=begun,proto3" json:"begun,omitempty"`
+	Moment          string  `protobuf:"bytes,296,opt,name=moment,proto3" json:"moment,omitempty"`                                           // those with the same are of one moment of one guest; empty: it is by itself
+	Rebooted        bool    `protobuf:"varint,294,opt,name=rebooted,proto3" json:"rebooted,omitempty"`                                      // it is made while the guest, which is asked to reboot, is between shutting down and starting
+	Upload          *Upload `protobuf:"bytes,340,opt,name=upload,proto3" json:"upload,omitempty"`                                           // its blocks were put into the repository, and are to be made a snapshot
+	ReportVariables bool    `protobuf:"varint,810,opt,name=report_variables,json=reportVariables,proto3" json:"report_variables,omitempty"` // an image waits for the UEFI variables that belong to the volume
+	Import          *Import `protobuf:"bytes,400,opt,name=import,proto3" json:"import,omitempty"`                                           // it is made of a disk in a file
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3979,7 +4092,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3992,7 +4105,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Snapshot) GetId() string {
@@ -4058,6 +4171,13 @@ func (x *Snapshot) GetUpload() *Upload {
 	return nil
 }
 
+func (x *Snapshot) GetReportVariables() bool {
+	if x != nil {
+		return x.ReportVariables
+	}
+	return false
+}
+
 func (x *Snapshot) GetImport() *Import {
 	if x != nil {
 		return x.Import
@@ -4084,7 +4204,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4096,7 +4216,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4109,7 +4229,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Import) GetUrl() string {
@@ -4198,7 +4318,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4210,7 +4330,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4223,7 +4343,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Export) GetId() string {
@@ -4287,7 +4407,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4299,7 +4419,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4312,7 +4432,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -4350,7 +4470,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4362,7 +4482,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4375,7 +4495,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Line) GetId() string {
@@ -4426,7 +4546,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4438,7 +4558,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4451,7 +4571,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *VPC) GetId() string {
@@ -4548,7 +4668,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4560,7 +4680,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4573,7 +4693,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ACL) GetId() string {
@@ -4604,7 +4724,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4616,7 +4736,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4629,7 +4749,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -4686,7 +4806,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4698,7 +4818,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4711,7 +4831,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Peering) GetId() string {
@@ -4752,7 +4872,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4764,7 +4884,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4777,7 +4897,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *PrefixList) GetId() string {
@@ -4811,7 +4931,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4823,7 +4943,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4836,7 +4956,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Name) GetHost() string {
@@ -4899,7 +5019,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4911,7 +5031,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4924,7 +5044,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *FlowLog) GetId() string {
@@ -4997,7 +5117,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5009,7 +5129,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5022,7 +5142,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5075,7 +5195,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5087,7 +5207,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5100,7 +5220,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Subnet) GetId() string {
@@ -5162,7 +5282,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5174,7 +5294,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5187,7 +5307,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Route) GetDestination() string {
@@ -5216,7 +5336,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5228,7 +5348,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5241,7 +5361,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -5267,7 +5387,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5279,7 +5399,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5292,7 +5412,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Remote) GetId() string {
@@ -5364,7 +5484,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5376,7 +5496,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5389,7 +5509,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Group) GetId() string {
@@ -5443,7 +5563,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5455,7 +5575,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5468,7 +5588,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Neighbour) GetId() string {
@@ -5522,7 +5642,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5534,7 +5654,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5547,7 +5667,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Rule) GetId() string {
@@ -5623,7 +5743,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5635,7 +5755,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5648,7 +5768,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -5717,7 +5837,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5729,7 +5849,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5742,7 +5862,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -5765,7 +5885,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5777,7 +5897,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5790,7 +5910,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -5842,7 +5962,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5854,7 +5974,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5867,7 +5987,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -5974,7 +6094,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5986,7 +6106,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5999,7 +6119,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -6134,7 +6254,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6146,7 +6266,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6159,7 +6279,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -6195,7 +6315,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6207,7 +6327,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6220,7 +6340,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *NATStatus) GetId() string {
@@ -6263,7 +6383,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6275,7 +6395,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6288,7 +6408,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -6407,7 +6527,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6419,7 +6539,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6432,7 +6552,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -6460,7 +6580,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6472,7 +6592,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6485,7 +6605,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Step) GetName() string {
@@ -6525,7 +6645,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6537,7 +6657,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6550,7 +6670,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -6622,6 +6742,8 @@ type SnapshotStatus struct {
 	Bytes         int64                  `protobuf:"varint,401,opt,name=bytes,proto3" json:"bytes,omitempty"`                      // of the file that it came in, or went to
 	Stage         string                 `protobuf:"bytes,402,opt,name=stage,proto3" json:"stage,omitempty"`                       // what an import or export is at, in EC2's words
 	BootMode      string                 `protobuf:"bytes,403,opt,name=boot_mode,json=bootMode,proto3" json:"boot_mode,omitempty"` // what an imported disk looks like
+	Iso           bool                   `protobuf:"varint,810,opt,name=iso,proto3" json:"iso,omitempty"`                          // an imported file is the image of a CD or DVD
+	UefiData      []byte                 `protobuf:"bytes,811,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"` // of a completed snapshot with report_variables, in EC2's form; empty if the volume has none
 	Checksum      string                 `protobuf:"bytes,404,opt,name=checksum,proto3" json:"checksum,omitempty"`                 // that an imported file was verified against
 	Written       int64                  `protobuf:"varint,340,opt,name=written,proto3" json:"written,omitempty"`                  // the minute, in Unix time, in which some of its blocks were put here
 	unknownFields protoimpl.UnknownFields
@@ -6630,7 +6752,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6642,7 +6764,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6655,7 +6777,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -6728,6 +6850,20 @@ func (x *SnapshotStatus) GetBootMode() string {
 	return ""
 }
 
+func (x *SnapshotStatus) GetIso() bool {
+	if x != nil {
+		return x.Iso
+	}
+	return false
+}
+
+func (x *SnapshotStatus) GetUefiData() []byte {
+	if x != nil {
+		return x.UefiData
+	}
+	return nil
+}
+
 func (x *SnapshotStatus) GetChecksum() string {
 	if x != nil {
 		return x.Checksum
@@ -6776,7 +6912,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6788,7 +6924,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6801,7 +6937,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Command) GetId() uint64 {
@@ -7147,7 +7283,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7159,7 +7295,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7172,7 +7308,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -7191,7 +7327,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7203,7 +7339,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7216,7 +7352,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -7229,7 +7365,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7241,7 +7377,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7254,7 +7390,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -7282,7 +7418,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7294,7 +7430,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7307,7 +7443,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -7362,7 +7498,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7374,7 +7510,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7387,7 +7523,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -7427,7 +7563,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7439,7 +7575,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7452,7 +7588,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -7624,7 +7760,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7636,7 +7772,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7649,7 +7785,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -7719,7 +7855,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7731,7 +7867,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7744,7 +7880,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -7765,7 +7901,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7777,7 +7913,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7790,7 +7926,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -7813,7 +7949,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7825,7 +7961,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7838,7 +7974,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *KeepState) GetName() string {
@@ -7883,7 +8019,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7895,7 +8031,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7908,7 +8044,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -7955,7 +8091,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7967,7 +8103,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7980,7 +8116,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -8036,7 +8172,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8048,7 +8184,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8061,7 +8197,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -8097,7 +8233,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8109,7 +8245,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8122,7 +8258,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -8159,7 +8295,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8171,7 +8307,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8184,7 +8320,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -8226,7 +8362,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8238,7 +8374,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8251,7 +8387,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -8278,7 +8414,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8290,7 +8426,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8303,7 +8439,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -8330,7 +8466,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8342,7 +8478,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8355,7 +8491,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -8383,7 +8519,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8395,7 +8531,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8408,7 +8544,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -8438,7 +8574,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8450,7 +8586,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8463,7 +8599,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -8503,7 +8639,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8515,7 +8651,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8528,7 +8664,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -8555,7 +8691,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8567,7 +8703,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8580,7 +8716,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -8654,7 +8790,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8666,7 +8802,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8679,7 +8815,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -8737,7 +8873,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8749,7 +8885,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8762,7 +8898,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -8804,7 +8940,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8816,7 +8952,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8829,7 +8965,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Watch) GetName() string {
@@ -8892,7 +9028,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8904,7 +9040,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8917,7 +9053,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *EndWatch) GetName() string {
@@ -8950,7 +9086,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8962,7 +9098,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8975,7 +9111,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -9040,7 +9176,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9052,7 +9188,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9065,7 +9201,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Sighting) GetLink() string {
@@ -9108,7 +9244,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9120,7 +9256,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9133,7 +9269,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -9177,7 +9313,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9189,7 +9325,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9202,7 +9338,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -9254,7 +9390,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9266,7 +9402,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9279,7 +9415,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -9318,7 +9454,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9330,7 +9466,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9343,7 +9479,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 type TrustReply struct {
@@ -9355,7 +9491,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9367,7 +9503,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9380,7 +9516,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -9401,7 +9537,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9413,7 +9549,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9426,7 +9562,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -9458,7 +9594,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9470,7 +9606,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9483,7 +9619,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -9539,7 +9675,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9551,7 +9687,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9564,7 +9700,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -9594,7 +9730,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9606,7 +9742,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9619,7 +9755,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -9653,7 +9789,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9665,7 +9801,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9714,7 +9850,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9726,7 +9862,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9739,7 +9875,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 2}
+	return file_agent_proto_rawDescGZIP(), []int{28, 2}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -9836,7 +9972,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9848,7 +9984,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9861,7 +9997,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 3}
+	return file_agent_proto_rawDescGZIP(), []int{28, 3}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -9937,7 +10073,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9949,7 +10085,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9962,7 +10098,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 4}
+	return file_agent_proto_rawDescGZIP(), []int{28, 4}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -9991,7 +10127,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10003,7 +10139,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10016,7 +10152,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 5}
+	return file_agent_proto_rawDescGZIP(), []int{28, 5}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -10057,7 +10193,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10069,7 +10205,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10082,7 +10218,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 6}
+	return file_agent_proto_rawDescGZIP(), []int{28, 6}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -10113,7 +10249,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10125,7 +10261,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10138,7 +10274,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 7}
+	return file_agent_proto_rawDescGZIP(), []int{28, 7}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -10199,7 +10335,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10211,7 +10347,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10224,7 +10360,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 8}
+	return file_agent_proto_rawDescGZIP(), []int{28, 8}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -10296,7 +10432,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10308,7 +10444,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10321,7 +10457,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 9}
+	return file_agent_proto_rawDescGZIP(), []int{28, 9}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -10370,7 +10506,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10382,7 +10518,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10395,7 +10531,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 1}
+	return file_agent_proto_rawDescGZIP(), []int{29, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -10430,7 +10566,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10442,7 +10578,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10455,7 +10591,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 0}
+	return file_agent_proto_rawDescGZIP(), []int{76, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -10482,7 +10618,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10494,7 +10630,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10507,7 +10643,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 1}
+	return file_agent_proto_rawDescGZIP(), []int{76, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -10527,7 +10663,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10539,7 +10675,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10552,7 +10688,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 2}
+	return file_agent_proto_rawDescGZIP(), []int{76, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -10579,7 +10715,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10591,7 +10727,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10604,7 +10740,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 3}
+	return file_agent_proto_rawDescGZIP(), []int{76, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -10635,7 +10771,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10647,7 +10783,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10660,7 +10796,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 4}
+	return file_agent_proto_rawDescGZIP(), []int{76, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -10711,7 +10847,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10723,7 +10859,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10736,7 +10872,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 5}
+	return file_agent_proto_rawDescGZIP(), []int{76, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -10780,7 +10916,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10792,7 +10928,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10805,7 +10941,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 6}
+	return file_agent_proto_rawDescGZIP(), []int{76, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -11007,7 +11143,7 @@ const file_agent_proto_rawDesc = "" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
 	"WANT_ENDED\x10\x01\x12\x12\n" +
-	"\x0eWANT_DESTROYED\x10\x02\"\xe7\x01\n" +
+	"\x0eWANT_DESTROYED\x10\x02\"\xa6\x02\n" +
 	"\bHardware\x12\x14\n" +
 	"\x05cores\x18\x01 \x01(\x05R\x05cores\x12\x18\n" +
 	"\athreads\x18\x02 \x01(\x05R\athreads\x126\n" +
@@ -11015,7 +11151,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"net_queues\x18\x04 \x01(\x05R\tnetQueues\x12\x1d\n" +
 	"\n" +
-	"io_threads\x18\x05 \x01(\x05R\tioThreads\"5\n" +
+	"io_threads\x18\x05 \x01(\x05R\tioThreads\x12=\n" +
+	"\vperipherals\x18\xaa\x06 \x01(\v2\x1a.mica.agent.v1.PeripheralsR\vperipherals\"5\n" +
 	"\x06Nested\x12\x10\n" +
 	"\fHOST_DEFAULT\x10\x00\x12\v\n" +
 	"\aENABLED\x10\x01\x12\f\n" +
@@ -11024,21 +11161,31 @@ const file_agent_proto_rawDesc = "" +
 	"\x04node\x18\x01 \x01(\x05R\x04node\x12\x14\n" +
 	"\x05vcpus\x18\x02 \x03(\x05R\x05vcpus\x12\x12\n" +
 	"\x04idle\x18\x03 \x03(\x05R\x04idle\x12\x19\n" +
-	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"p\n" +
+	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"{\n" +
+	"\vPeripherals\x12\x16\n" +
+	"\x06tablet\x18\x01 \x01(\bR\x06tablet\x12\x1e\n" +
+	"\n" +
+	"compatible\x18\x02 \x01(\bR\n" +
+	"compatible\x12\x1b\n" +
+	"\tcd_drives\x18\x03 \x01(\bR\bcdDrives\x12\x17\n" +
+	"\aboot_cd\x18\x04 \x01(\bR\x06bootCd\"p\n" +
 	"\bTemplate\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
 	"\x05guest\x18\x02 \x01(\v2\x13.mica.agent.v1.BootR\x05guest\x12)\n" +
 	"\x04root\x18\x03 \x01(\v2\x15.mica.agent.v1.VolumeR\x04root\":\n" +
 	"\x0eTemplateStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
-	"\afailure\x18\x02 \x01(\tR\afailure\"\x94\x01\n" +
+	"\afailure\x18\x02 \x01(\tR\afailure\"\xb5\x01\n" +
 	"\x04Disk\x12\x1b\n" +
 	"\tvolume_id\x18\x01 \x01(\tR\bvolumeId\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x1e\n" +
 	"\n" +
 	"attachment\x18\x03 \x01(\tR\n" +
 	"attachment\x127\n" +
-	"\x06detach\x18\x04 \x01(\x0e2\x1f.mica.agent.v1.Interface.DetachR\x06detach\"H\n" +
+	"\x06detach\x18\x04 \x01(\x0e2\x1f.mica.agent.v1.Interface.DetachR\x06detach\x12\x1f\n" +
+	"\n" +
+	"hotplugged\x18\xaa\x06 \x01(\bR\n" +
+	"hotplugged\"H\n" +
 	"\x04From\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x03R\x05epoch\x12\x16\n" +
@@ -11251,7 +11398,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xf2\x03\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xce\x04\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -11268,7 +11415,10 @@ const file_agent_proto_rawDesc = "" +
 	"\tencrypted\x18\xca\x02 \x01(\bR\tencrypted\x12\x19\n" +
 	"\aloading\x18\x86\x03 \x01(\bR\aloading\x12\x1b\n" +
 	"\brestored\x18\xbc\x05 \x01(\bR\brestored\x12\x15\n" +
-	"\x05fetch\x18\xbd\x05 \x01(\bR\x05fetch\x12.\n" +
+	"\x05fetch\x18\xbd\x05 \x01(\bR\x05fetch\x12\x0f\n" +
+	"\x02cd\x18\xaa\x06 \x01(\bR\x02cd\x123\n" +
+	"\acd_from\x18\xab\x06 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x06cdFrom\x12\x14\n" +
+	"\x05cd_to\x18\xac\x06 \x01(\tR\x04cdTo\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
 	"\n" +
@@ -11281,7 +11431,7 @@ const file_agent_proto_rawDesc = "" +
 	"VolumeFrom\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x12\n" +
-	"\x04move\x18\x03 \x01(\x03R\x04move\"\xab\x02\n" +
+	"\x04move\x18\x03 \x01(\x03R\x04move\"\xd7\x02\n" +
 	"\bSnapshot\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x1c\n" +
 	"\tvolume_id\x18\xa3\x02 \x01(\tR\bvolumeId\x12\x17\n" +
@@ -11291,7 +11441,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x05begun\x18\xa7\x02 \x01(\bR\x05begun\x12\x17\n" +
 	"\x06moment\x18\xa8\x02 \x01(\tR\x06moment\x12\x1b\n" +
 	"\brebooted\x18\xa6\x02 \x01(\bR\brebooted\x12.\n" +
-	"\x06upload\x18\xd4\x02 \x01(\v2\x15.mica.agent.v1.UploadR\x06upload\x12.\n" +
+	"\x06upload\x18\xd4\x02 \x01(\v2\x15.mica.agent.v1.UploadR\x06upload\x12*\n" +
+	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
 	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\x8d\x02\n" +
 	"\x06Import\x12\x11\n" +
 	"\x03url\x18\x90\x03 \x01(\tR\x03url\x12\x15\n" +
@@ -11532,7 +11683,7 @@ const file_agent_proto_rawDesc = "" +
 	"\aCREATED\x10\x00\x12\v\n" +
 	"\aDELETED\x10\x01\x12\n" +
 	"\n" +
-	"\x06FAILED\x10\x02\"\xa0\x03\n" +
+	"\x06FAILED\x10\x02\"\xd1\x03\n" +
 	"\x0eSnapshotStatus\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12:\n" +
 	"\x05state\x18\xa3\x02 \x01(\x0e2#.mica.agent.v1.SnapshotStatus.StateR\x05state\x12\x1b\n" +
@@ -11543,7 +11694,9 @@ const file_agent_proto_rawDesc = "" +
 	"\bsize_gib\x18\x90\x03 \x01(\x03R\asizeGib\x12\x15\n" +
 	"\x05bytes\x18\x91\x03 \x01(\x03R\x05bytes\x12\x15\n" +
 	"\x05stage\x18\x92\x03 \x01(\tR\x05stage\x12\x1c\n" +
-	"\tboot_mode\x18\x93\x03 \x01(\tR\bbootMode\x12\x1b\n" +
+	"\tboot_mode\x18\x93\x03 \x01(\tR\bbootMode\x12\x11\n" +
+	"\x03iso\x18\xaa\x06 \x01(\bR\x03iso\x12\x1c\n" +
+	"\tuefi_data\x18\xab\x06 \x01(\fR\buefiData\x12\x1b\n" +
 	"\bchecksum\x18\x94\x03 \x01(\tR\bchecksum\x12\x19\n" +
 	"\awritten\x18\xd4\x02 \x01(\x03R\awritten\"9\n" +
 	"\x05State\x12\v\n" +
@@ -11839,7 +11992,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 135)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 136)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -11867,281 +12020,284 @@ var file_agent_proto_goTypes = []any{
 	(*Boot)(nil),                      // 23: mica.agent.v1.Boot
 	(*Hardware)(nil),                  // 24: mica.agent.v1.Hardware
 	(*Pinning)(nil),                   // 25: mica.agent.v1.Pinning
-	(*Template)(nil),                  // 26: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 27: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 28: mica.agent.v1.Disk
-	(*From)(nil),                      // 29: mica.agent.v1.From
-	(*To)(nil),                        // 30: mica.agent.v1.To
-	(*Interface)(nil),                 // 31: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),            // 32: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 33: mica.agent.v1.NATGateway
-	(*Balancer)(nil),                  // 34: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 35: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 36: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 37: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 38: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 39: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 40: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 41: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 42: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 43: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 44: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 45: mica.agent.v1.Import
-	(*Export)(nil),                    // 46: mica.agent.v1.Export
-	(*Upload)(nil),                    // 47: mica.agent.v1.Upload
-	(*Line)(nil),                      // 48: mica.agent.v1.Line
-	(*VPC)(nil),                       // 49: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 50: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 51: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 52: mica.agent.v1.Peering
-	(*PrefixList)(nil),                // 53: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 54: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 55: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),               // 56: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 57: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 58: mica.agent.v1.Route
-	(*Members)(nil),                   // 59: mica.agent.v1.Members
-	(*Remote)(nil),                    // 60: mica.agent.v1.Remote
-	(*Group)(nil),                     // 61: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 62: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 63: mica.agent.v1.Rule
-	(*Report)(nil),                    // 64: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 65: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 66: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 67: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 68: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 69: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 70: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 71: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 72: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 73: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 74: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 75: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 76: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 77: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 78: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),             // 79: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 80: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 81: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 82: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 83: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 84: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 85: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 86: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 87: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 88: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 89: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 90: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 91: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 92: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 93: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 94: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 95: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 96: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 97: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 98: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 99: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 100: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 101: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 102: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 103: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 104: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 105: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 106: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 107: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 108: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 109: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 110: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 111: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 112: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 113: mica.agent.v1.ConnectKeysReply
-	nil,                               // 114: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 115: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 116: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 117: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 118: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 119: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 120: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 121: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 122: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 123: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 124: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 125: mica.agent.v1.Balancer.Target
-	nil,                               // 126: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 127: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 128: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 129: mica.agent.v1.NodeStatus.Health
-	nil,                               // 130: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 131: mica.agent.v1.Metadata.NoticesEntry
-	nil,                               // 132: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 133: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 134: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 135: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 136: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 137: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 138: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 139: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 140: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 141: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Peripherals)(nil),               // 26: mica.agent.v1.Peripherals
+	(*Template)(nil),                  // 27: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 28: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 29: mica.agent.v1.Disk
+	(*From)(nil),                      // 30: mica.agent.v1.From
+	(*To)(nil),                        // 31: mica.agent.v1.To
+	(*Interface)(nil),                 // 32: mica.agent.v1.Interface
+	(*PrivateAddress)(nil),            // 33: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 34: mica.agent.v1.NATGateway
+	(*Balancer)(nil),                  // 35: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 36: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 37: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 38: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 39: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 40: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 41: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 42: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 43: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 44: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 45: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 46: mica.agent.v1.Import
+	(*Export)(nil),                    // 47: mica.agent.v1.Export
+	(*Upload)(nil),                    // 48: mica.agent.v1.Upload
+	(*Line)(nil),                      // 49: mica.agent.v1.Line
+	(*VPC)(nil),                       // 50: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 51: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 52: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 53: mica.agent.v1.Peering
+	(*PrefixList)(nil),                // 54: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 55: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 56: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),               // 57: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 58: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 59: mica.agent.v1.Route
+	(*Members)(nil),                   // 60: mica.agent.v1.Members
+	(*Remote)(nil),                    // 61: mica.agent.v1.Remote
+	(*Group)(nil),                     // 62: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 63: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 64: mica.agent.v1.Rule
+	(*Report)(nil),                    // 65: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 66: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 67: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 68: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 69: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 70: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 71: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 72: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 73: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 74: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 75: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 76: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 77: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 78: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 79: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),             // 80: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 81: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 82: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 83: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 84: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 85: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 86: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 87: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 88: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 89: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 90: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 91: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 92: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 93: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 94: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 95: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 96: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 97: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 98: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 99: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 100: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 101: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 102: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 103: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 104: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 105: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 106: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 107: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 108: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 109: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 110: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 111: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 112: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 113: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 114: mica.agent.v1.ConnectKeysReply
+	nil,                               // 115: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 116: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 117: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 118: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 119: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 120: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 121: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 122: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 123: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 124: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 125: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 126: mica.agent.v1.Balancer.Target
+	nil,                               // 127: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 128: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 129: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 130: mica.agent.v1.NodeStatus.Health
+	nil,                               // 131: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 132: mica.agent.v1.Metadata.NoticesEntry
+	nil,                               // 133: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 134: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 135: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 136: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 137: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 138: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 139: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 140: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 141: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 142: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	114, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	115, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	64,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	105, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	65,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	106, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	76,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	77,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	115, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	116, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	40,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	49,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	61,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	60,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	33,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	55,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	53,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	59,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	62,  // 28: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	44,  // 29: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	48,  // 30: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	46,  // 31: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	26,  // 32: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	41,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	50,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	62,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	61,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	34,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	56,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	54,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	60,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	63,  // 28: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	45,  // 29: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	49,  // 30: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	47,  // 31: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	27,  // 32: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 33: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	25,  // 34: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	31,  // 35: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	36,  // 36: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	29,  // 37: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	30,  // 38: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	28,  // 39: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	69,  // 40: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	32,  // 35: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	37,  // 36: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	30,  // 37: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	31,  // 38: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	29,  // 39: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	70,  // 40: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	24,  // 41: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 42: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	23,  // 43: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	40,  // 44: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 45: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	32,  // 46: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 47: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	31,  // 48: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	34,  // 49: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	116, // 50: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	118, // 51: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	123, // 52: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	117, // 53: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	128, // 54: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	130, // 55: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	38,  // 56: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	37,  // 57: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	131, // 58: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	39,  // 59: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	43,  // 60: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	47,  // 61: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	45,  // 62: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	57,  // 63: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	54,  // 64: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	50,  // 65: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	52,  // 66: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	56,  // 67: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	51,  // 68: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	58,  // 69: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	63,  // 70: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	54,  // 71: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	71,  // 72: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	74,  // 73: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	70,  // 74: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	35,  // 75: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	75,  // 76: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	27,  // 77: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	65,  // 78: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	67,  // 79: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	66,  // 80: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	23,  // 81: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	40,  // 82: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	40,  // 83: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	68,  // 84: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	3,   // 85: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	73,  // 86: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	72,  // 87: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 88: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 89: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 90: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	93,  // 91: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	94,  // 92: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	97,  // 93: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	98,  // 94: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	101, // 95: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	102, // 96: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	92,  // 97: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	88,  // 98: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	90,  // 99: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	91,  // 100: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	85,  // 101: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	86,  // 102: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	87,  // 103: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	95,  // 104: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	79,  // 105: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	96,  // 106: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	77,  // 107: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	78,  // 108: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	80,  // 109: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	82,  // 110: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	84,  // 111: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	132, // 112: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	133, // 113: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	134, // 114: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	135, // 115: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	136, // 116: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	137, // 117: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	138, // 118: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	139, // 119: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	100, // 120: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	104, // 121: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	100, // 122: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	107, // 123: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	140, // 124: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	141, // 125: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	119, // 126: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	126, // 127: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	121, // 128: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	122, // 129: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	120, // 130: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	120, // 131: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	127, // 132: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	124, // 133: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	125, // 134: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	129, // 135: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 136: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	106, // 137: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	110, // 138: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	106, // 139: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	108, // 140: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	41,  // 141: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	112, // 142: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 143: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 144: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	106, // 145: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	111, // 146: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	106, // 147: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	109, // 148: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	42,  // 149: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	113, // 150: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 151: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	144, // [144:152] is the sub-list for method output_type
-	136, // [136:144] is the sub-list for method input_type
-	136, // [136:136] is the sub-list for extension type_name
-	136, // [136:136] is the sub-list for extension extendee
-	0,   // [0:136] is the sub-list for field type_name
+	26,  // 43: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	23,  // 44: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	41,  // 45: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 46: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	33,  // 47: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 48: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	32,  // 49: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	35,  // 50: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	117, // 51: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	119, // 52: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	124, // 53: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	118, // 54: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	129, // 55: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	131, // 56: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	39,  // 57: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	38,  // 58: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	132, // 59: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	40,  // 60: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	44,  // 61: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	44,  // 62: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	48,  // 63: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	46,  // 64: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	58,  // 65: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	55,  // 66: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	51,  // 67: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	53,  // 68: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	57,  // 69: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	52,  // 70: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	59,  // 71: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	64,  // 72: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	55,  // 73: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	72,  // 74: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	75,  // 75: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	71,  // 76: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	36,  // 77: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	76,  // 78: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	28,  // 79: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	66,  // 80: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	68,  // 81: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	67,  // 82: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	23,  // 83: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	41,  // 84: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	41,  // 85: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	69,  // 86: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	3,   // 87: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	74,  // 88: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	73,  // 89: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 90: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 91: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 92: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	94,  // 93: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	95,  // 94: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	98,  // 95: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	99,  // 96: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	102, // 97: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	103, // 98: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	93,  // 99: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	89,  // 100: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	91,  // 101: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	92,  // 102: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	86,  // 103: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	87,  // 104: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	88,  // 105: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	96,  // 106: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	80,  // 107: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	97,  // 108: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	78,  // 109: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	79,  // 110: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	81,  // 111: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	83,  // 112: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	85,  // 113: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	133, // 114: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	134, // 115: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	135, // 116: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	136, // 117: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	137, // 118: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	138, // 119: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	139, // 120: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	140, // 121: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	101, // 122: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	105, // 123: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	101, // 124: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	108, // 125: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	141, // 126: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	142, // 127: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	120, // 128: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	127, // 129: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	122, // 130: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	123, // 131: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	121, // 132: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	121, // 133: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	128, // 134: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	125, // 135: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	126, // 136: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	130, // 137: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 138: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	107, // 139: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	111, // 140: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	107, // 141: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	109, // 142: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	42,  // 143: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	113, // 144: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 145: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 146: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	107, // 147: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	112, // 148: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	107, // 149: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	110, // 150: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	43,  // 151: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	114, // 152: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 153: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	146, // [146:154] is the sub-list for method output_type
+	138, // [138:146] is the sub-list for method input_type
+	138, // [138:138] is the sub-list for extension type_name
+	138, // [138:138] is the sub-list for extension extendee
+	0,   // [0:138] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -12179,7 +12335,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[69].OneofWrappers = []any{
+	file_agent_proto_msgTypes[70].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -12202,7 +12358,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[75].OneofWrappers = []any{
+	file_agent_proto_msgTypes[76].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -12218,7 +12374,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   135,
+			NumMessages:   136,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

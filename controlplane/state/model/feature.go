@@ -11,6 +11,8 @@ const (
 	FeatureCeph             = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
 	// FeatureHardware: guests get their Boot's Hardware.
 	FeatureHardware = "guest-hardware"
+	// FeaturePeripherals: guests get their Hardware's Peripherals, and the agent recognizes ISO files.
+	FeaturePeripherals = "guest-peripherals"
 	// FeatureDedicatedCores: the host has set cores aside, and guests get their Boot's Pinning.
 	FeatureDedicatedCores = "dedicated-cores"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
@@ -50,6 +52,9 @@ func (i *Instance) Needs() (features []string) {
 	}
 	if !i.CPU.IsDefault() || i.HasSavedGuest() && i.Saved.Hardware != (Hardware{}) {
 		features = append(features, FeatureHardware)
+	}
+	if i.needsPeripherals() {
+		features = append(features, FeaturePeripherals)
 	}
 	if i.CPU.Nested == NestedEnabled {
 		features = append(features, FeatureNested)

@@ -28,6 +28,8 @@ type Hardware struct {
 	Nested         string // as in CPUOptions
 	NetQueues      int    // pairs of receive and transmit queues, for each network interface
 	IOThreads      int    // shared by all disks
+
+	Peripherals Peripherals `since:"10"`
 }
 
 const (

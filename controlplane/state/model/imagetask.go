@@ -18,6 +18,7 @@ type DiskImport struct {
 	Stage    string // what its host is at, in EC2's words
 	Bytes    int64  // of the file
 	BootMode string // what the disk looks like
+	ISO      bool   `since:"10"` // the file is the image of a CD or DVD
 
 	// Upload is the ID of a file that a server received from the web console.
 	Upload string `since:"9"`

@@ -104,6 +104,10 @@ type Instance struct {
 	// Saved describes the hibernated guest that Memory names. It is zero if the guest was hibernated before schema 6.
 	Saved SavedGuest `since:"6"`
 	CPU   CPUOptions `since:"6"`
+	// ImageHardware is the hardware set that its image had at launch. See HardwareSet.
+	ImageHardware string `since:"10"`
+	// CDDrives is set when the instance gets its first CD. From then on, all its guests have CD drives.
+	CDDrives bool `since:"10"`
 
 	// Desired, Epoch and what belongs to them are written by Run, Start, Stop, Reboot
 	// and TerminateInstances. Epoch numbers the boots; it grows with each start. The

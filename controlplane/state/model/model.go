@@ -237,6 +237,10 @@ type Image struct {
 	SnapshotID   string // stands for the root volume's content
 	BootMode     string // legacy-bios, uefi or uefi-preferred
 	SecureBoot   bool   `since:"2"` // its guests start only what is signed
+	// ISO says that Digest, SnapshotID and VirtualBytes describe a CD. Its instances get that CD and an empty root volume.
+	ISO bool `since:"10"`
+	// Hardware is HardwareCompatible, or empty for virtio. The tag TagHardware overrides it: see HardwareSet.
+	Hardware     string `since:"10"`
 	TPM          string `since:"2"` // v2.0 or empty
 	ENASupport   bool
 	IMDSSupport  string // "v2.0" or empty

@@ -1,0 +1,27 @@
+package hypervisor
+
+import (
+	"context"
+	"slices"
+)
+
+// Peripherals are a guest's optional devices.
+type Peripherals struct {
+	Tablet     bool // a USB tablet, if the guest has a screen
+	Compatible bool // SATA disks and e1000e interfaces instead of virtio
+	CDDrives   bool // a drive for each of CDSerials
+	BootCD     bool // the firmware tries the CDs before the first disk
+}
+
+// CDSerials are the serial numbers of a guest's CD drives. A Disk with one of them is the read-only medium in that drive.
+// Plug inserts and ejects it, and Observe lists it only while it is inserted.
+var CDSerials = []string{"cd0", "cd1"}
+
+// IsCD reports whether the disk is the medium in a CD drive.
+func (d Disk) IsCD() bool { return slices.Contains(CDSerials, d.Serial) }
+
+// Keyboard is a hypervisor that can type on a guest's keyboard.
+type Keyboard interface {
+	// PressEnter presses and releases the Enter key. It fails as Signal does.
+	PressEnter(ctx context.Context, instance string, epoch int64) error
+}
