@@ -104,6 +104,7 @@ type Spec struct {
 	VNC           bool // a display on a unix socket; left out where QEMU has none
 	GuestAgent    bool // a channel for qemu-guest-agent
 	Peripherals
+	HyperV bool // Hyper-V enlightenments, for Windows; left out without KVM
 	// Template says that the guest is booted to be saved for fast launches. Its firmware tells it so, and not that it is on EC2.
 	Template bool
 

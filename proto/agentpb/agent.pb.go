@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64, 0}
+	return file_agent_proto_rawDescGZIP(), []int{65, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66, 0}
+	return file_agent_proto_rawDescGZIP(), []int{67, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68, 0}
+	return file_agent_proto_rawDescGZIP(), []int{69, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 0}
+	return file_agent_proto_rawDescGZIP(), []int{70, 0}
 }
 
 type Measurements struct {
@@ -1914,8 +1914,10 @@ type Boot struct {
 	BurstMbps    int32  `protobuf:"varint,32,opt,name=burst_mbps,json=burstMbps,proto3" json:"burst_mbps,omitempty"`
 	Machine      string `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"` // the machine type to start the guest with; empty: the hypervisor's default
 	// firmware is what the guest starts by, of what its host said that it has; none: a BIOS.
-	Firmware []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`
-	Disks    []*Disk  `protobuf:"bytes,180,rep,name=disks,proto3" json:"disks,omitempty"` // volumes besides the root
+	Firmware  []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`
+	Platform  string   `protobuf:"bytes,820,opt,name=platform,proto3" json:"platform,omitempty"`                     // windows or empty; only for hosts with the feature "windows"
+	ConfirmCd bool     `protobuf:"varint,821,opt,name=confirm_cd,json=confirmCd,proto3" json:"confirm_cd,omitempty"` // the host presses a key when the firmware starts a CD, as the Windows installer requires
+	Disks     []*Disk  `protobuf:"bytes,180,rep,name=disks,proto3" json:"disks,omitempty"`                           // volumes besides the root
 	// uefi_data is what the variables of the guest's firmware begin as, in EC2's form, where firmware has "uefi-variables".
 	UefiData []byte `protobuf:"bytes,430,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"`
 	// memory names saved memory: the boot that was hibernated, or a Template. A guest that starts continues from it if the
@@ -2116,6 +2118,20 @@ func (x *Boot) GetFirmware() []string {
 		return x.Firmware
 	}
 	return nil
+}
+
+func (x *Boot) GetPlatform() string {
+	if x != nil {
+		return x.Platform
+	}
+	return ""
+}
+
+func (x *Boot) GetConfirmCd() bool {
+	if x != nil {
+		return x.ConfirmCd
+	}
+	return false
 }
 
 func (x *Boot) GetDisks() []*Disk {
@@ -4187,17 +4203,22 @@ func (x *Snapshot) GetImport() *Import {
 
 // Import says where the file of a disk is that is to be made a snapshot: at a URL, in a bucket, or in the image store.
 type Import struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Url           string                 `protobuf:"bytes,400,opt,name=url,proto3" json:"url,omitempty"`
-	Reach         []string               `protobuf:"bytes,401,rep,name=reach,proto3" json:"reach,omitempty"`                                   // networks in which the URL may be, besides the internet
-	Place         string                 `protobuf:"bytes,402,opt,name=place,proto3" json:"place,omitempty"`                                   // the bucket: a folder's path, or a URL such as s3://bucket?endpoint=https://host
-	Object        string                 `protobuf:"bytes,403,opt,name=object,proto3" json:"object,omitempty"`                                 // in the bucket
-	Digest        string                 `protobuf:"bytes,404,opt,name=digest,proto3" json:"digest,omitempty"`                                 // of an image that the servers have
-	Format        string                 `protobuf:"bytes,405,opt,name=format,proto3" json:"format,omitempty"`                                 // that the disk must have; empty: any
-	Bootable      bool                   `protobuf:"varint,406,opt,name=bootable,proto3" json:"bootable,omitempty"`                            // it must be a disk that something can boot from
-	Upload        string                 `protobuf:"bytes,407,opt,name=upload,proto3" json:"upload,omitempty"`                                 // ID of a file that a server received
-	Checksum      string                 `protobuf:"bytes,408,opt,name=checksum,proto3" json:"checksum,omitempty"`                             // that the file must have, such as sha256:...
-	ChecksumList  string                 `protobuf:"bytes,409,opt,name=checksum_list,json=checksumList,proto3" json:"checksum_list,omitempty"` // URL of the published checksums that the file must match
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Url          string                 `protobuf:"bytes,400,opt,name=url,proto3" json:"url,omitempty"`
+	Reach        []string               `protobuf:"bytes,401,rep,name=reach,proto3" json:"reach,omitempty"`                                   // networks in which the URL may be, besides the internet
+	Place        string                 `protobuf:"bytes,402,opt,name=place,proto3" json:"place,omitempty"`                                   // the bucket: a folder's path, or a URL such as s3://bucket?endpoint=https://host
+	Object       string                 `protobuf:"bytes,403,opt,name=object,proto3" json:"object,omitempty"`                                 // in the bucket
+	Digest       string                 `protobuf:"bytes,404,opt,name=digest,proto3" json:"digest,omitempty"`                                 // of an image that the servers have
+	Format       string                 `protobuf:"bytes,405,opt,name=format,proto3" json:"format,omitempty"`                                 // that the disk must have; empty: any
+	Bootable     bool                   `protobuf:"varint,406,opt,name=bootable,proto3" json:"bootable,omitempty"`                            // it must be a disk that something can boot from
+	Upload       string                 `protobuf:"bytes,407,opt,name=upload,proto3" json:"upload,omitempty"`                                 // ID of a file that a server received
+	Checksum     string                 `protobuf:"bytes,408,opt,name=checksum,proto3" json:"checksum,omitempty"`                             // that the file must have, such as sha256:...
+	ChecksumList string                 `protobuf:"bytes,409,opt,name=checksum_list,json=checksumList,proto3" json:"checksum_list,omitempty"` // URL of the published checksums that the file must match
+	// all_disks accepts an OVA with several disks: this snapshot gets the root disk, and its status describes the appliance.
+	AllDisks      bool   `protobuf:"varint,820,opt,name=all_disks,json=allDisks,proto3" json:"all_disks,omitempty"`
+	Described     bool   `protobuf:"varint,821,opt,name=described,proto3" json:"described,omitempty"` // the servers have received that description
+	Disk          int32  `protobuf:"varint,822,opt,name=disk,proto3" json:"disk,omitempty"`           // position of the OVA's disk that this snapshot gets; 0 is the root
+	Root          string `protobuf:"bytes,823,opt,name=root,proto3" json:"root,omitempty"`            // with disk: the snapshot of the root disk, whose import may have left this disk on the host
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4302,6 +4323,119 @@ func (x *Import) GetChecksumList() string {
 	return ""
 }
 
+func (x *Import) GetAllDisks() bool {
+	if x != nil {
+		return x.AllDisks
+	}
+	return false
+}
+
+func (x *Import) GetDescribed() bool {
+	if x != nil {
+		return x.Described
+	}
+	return false
+}
+
+func (x *Import) GetDisk() int32 {
+	if x != nil {
+		return x.Disk
+	}
+	return 0
+}
+
+func (x *Import) GetRoot() string {
+	if x != nil {
+		return x.Root
+	}
+	return ""
+}
+
+// Appliance is what the descriptor of an OVA says about its machine.
+type Appliance struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Disks         int32                  `protobuf:"varint,820,opt,name=disks,proto3" json:"disks,omitempty"` // including the root
+	Windows       bool                   `protobuf:"varint,821,opt,name=windows,proto3" json:"windows,omitempty"`
+	SecureBoot    bool                   `protobuf:"varint,822,opt,name=secure_boot,json=secureBoot,proto3" json:"secure_boot,omitempty"`
+	Tpm           bool                   `protobuf:"varint,823,opt,name=tpm,proto3" json:"tpm,omitempty"`
+	Virtio        bool                   `protobuf:"varint,824,opt,name=virtio,proto3" json:"virtio,omitempty"` // its root disk is on a virtio controller
+	Source        string                 `protobuf:"bytes,825,opt,name=source,proto3" json:"source,omitempty"`  // digest of the archive, such as sha256:...
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Appliance) Reset() {
+	*x = Appliance{}
+	mi := &file_agent_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Appliance) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Appliance) ProtoMessage() {}
+
+func (x *Appliance) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
+func (*Appliance) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *Appliance) GetDisks() int32 {
+	if x != nil {
+		return x.Disks
+	}
+	return 0
+}
+
+func (x *Appliance) GetWindows() bool {
+	if x != nil {
+		return x.Windows
+	}
+	return false
+}
+
+func (x *Appliance) GetSecureBoot() bool {
+	if x != nil {
+		return x.SecureBoot
+	}
+	return false
+}
+
+func (x *Appliance) GetTpm() bool {
+	if x != nil {
+		return x.Tpm
+	}
+	return false
+}
+
+func (x *Appliance) GetVirtio() bool {
+	if x != nil {
+		return x.Virtio
+	}
+	return false
+}
+
+func (x *Appliance) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
 // Export has the host write a disk into a bucket.
 type Export struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4318,7 +4452,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4330,7 +4464,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4343,7 +4477,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Export) GetId() string {
@@ -4407,7 +4541,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4419,7 +4553,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4432,7 +4566,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -4470,7 +4604,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4482,7 +4616,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4495,7 +4629,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Line) GetId() string {
@@ -4546,7 +4680,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4558,7 +4692,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4571,7 +4705,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *VPC) GetId() string {
@@ -4668,7 +4802,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4680,7 +4814,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4693,7 +4827,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ACL) GetId() string {
@@ -4724,7 +4858,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4736,7 +4870,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4749,7 +4883,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -4806,7 +4940,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4818,7 +4952,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4831,7 +4965,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Peering) GetId() string {
@@ -4872,7 +5006,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4884,7 +5018,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4897,7 +5031,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *PrefixList) GetId() string {
@@ -4931,7 +5065,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4943,7 +5077,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4956,7 +5090,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Name) GetHost() string {
@@ -5019,7 +5153,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5031,7 +5165,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5044,7 +5178,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *FlowLog) GetId() string {
@@ -5117,7 +5251,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5129,7 +5263,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5142,7 +5276,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5195,7 +5329,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5207,7 +5341,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5220,7 +5354,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Subnet) GetId() string {
@@ -5282,7 +5416,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5294,7 +5428,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5307,7 +5441,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Route) GetDestination() string {
@@ -5336,7 +5470,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5348,7 +5482,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5361,7 +5495,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -5387,7 +5521,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5399,7 +5533,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5412,7 +5546,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Remote) GetId() string {
@@ -5484,7 +5618,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5496,7 +5630,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5509,7 +5643,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Group) GetId() string {
@@ -5563,7 +5697,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5575,7 +5709,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5588,7 +5722,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Neighbour) GetId() string {
@@ -5642,7 +5776,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5654,7 +5788,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5667,7 +5801,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Rule) GetId() string {
@@ -5743,7 +5877,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5755,7 +5889,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5768,7 +5902,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -5837,7 +5971,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5849,7 +5983,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5862,7 +5996,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -5885,7 +6019,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5897,7 +6031,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5910,7 +6044,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -5962,7 +6096,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5974,7 +6108,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5987,7 +6121,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -6094,7 +6228,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6240,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6253,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -6254,7 +6388,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6266,7 +6400,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6279,7 +6413,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -6315,7 +6449,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6327,7 +6461,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6340,7 +6474,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *NATStatus) GetId() string {
@@ -6373,6 +6507,7 @@ type BootStatus struct {
 	Stays        int64               `protobuf:"varint,10,opt,name=stays,proto3" json:"stays,omitempty"`
 	StaysMessage string              `protobuf:"bytes,11,opt,name=stays_message,json=staysMessage,proto3" json:"stays_message,omitempty"`
 	Attachments  []*AttachmentStatus `protobuf:"bytes,170,rep,name=attachments,proto3" json:"attachments,omitempty"`
+	PasswordData string              `protobuf:"bytes,820,opt,name=password_data,json=passwordData,proto3" json:"password_data,omitempty"` // what a Windows guest last printed between <Password> and </Password>
 	// impaired says what the running guest lacks of its host, and what to do; empty if nothing.
 	Impaired      string `protobuf:"bytes,260,opt,name=impaired,proto3" json:"impaired,omitempty"`
 	Machine       string `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"`                            // what the guest was started with, if that is known
@@ -6383,7 +6518,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6395,7 +6530,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6408,7 +6543,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -6495,6 +6630,13 @@ func (x *BootStatus) GetAttachments() []*AttachmentStatus {
 	return nil
 }
 
+func (x *BootStatus) GetPasswordData() string {
+	if x != nil {
+		return x.PasswordData
+	}
+	return ""
+}
+
 func (x *BootStatus) GetImpaired() string {
 	if x != nil {
 		return x.Impaired
@@ -6527,7 +6669,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6539,7 +6681,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6552,7 +6694,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -6580,7 +6722,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6592,7 +6734,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6605,7 +6747,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Step) GetName() string {
@@ -6645,7 +6787,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6657,7 +6799,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6670,7 +6812,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -6745,6 +6887,7 @@ type SnapshotStatus struct {
 	Iso           bool                   `protobuf:"varint,810,opt,name=iso,proto3" json:"iso,omitempty"`                          // an imported file is the image of a CD or DVD
 	UefiData      []byte                 `protobuf:"bytes,811,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"` // of a completed snapshot with report_variables, in EC2's form; empty if the volume has none
 	Checksum      string                 `protobuf:"bytes,404,opt,name=checksum,proto3" json:"checksum,omitempty"`                 // that an imported file was verified against
+	Appliance     *Appliance             `protobuf:"bytes,820,opt,name=appliance,proto3" json:"appliance,omitempty"`               // of an imported OVA
 	Written       int64                  `protobuf:"varint,340,opt,name=written,proto3" json:"written,omitempty"`                  // the minute, in Unix time, in which some of its blocks were put here
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6752,7 +6895,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6764,7 +6907,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6777,7 +6920,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -6871,6 +7014,13 @@ func (x *SnapshotStatus) GetChecksum() string {
 	return ""
 }
 
+func (x *SnapshotStatus) GetAppliance() *Appliance {
+	if x != nil {
+		return x.Appliance
+	}
+	return nil
+}
+
 func (x *SnapshotStatus) GetWritten() int64 {
 	if x != nil {
 		return x.Written
@@ -6912,7 +7062,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6924,7 +7074,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6937,7 +7087,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Command) GetId() uint64 {
@@ -7283,7 +7433,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7295,7 +7445,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7308,7 +7458,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -7327,7 +7477,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7339,7 +7489,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7352,7 +7502,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -7365,7 +7515,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7377,7 +7527,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7390,7 +7540,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -7418,7 +7568,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7430,7 +7580,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7443,7 +7593,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -7498,7 +7648,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7510,7 +7660,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7523,7 +7673,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -7563,7 +7713,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7575,7 +7725,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7588,7 +7738,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -7760,7 +7910,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7772,7 +7922,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7785,7 +7935,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -7855,7 +8005,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7867,7 +8017,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7880,7 +8030,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -7901,7 +8051,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7913,7 +8063,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7926,7 +8076,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -7949,7 +8099,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7961,7 +8111,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7974,7 +8124,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *KeepState) GetName() string {
@@ -8019,7 +8169,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8031,7 +8181,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8044,7 +8194,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -8091,7 +8241,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8103,7 +8253,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8116,7 +8266,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -8172,7 +8322,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8184,7 +8334,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8197,7 +8347,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -8233,7 +8383,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8245,7 +8395,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8258,7 +8408,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -8295,7 +8445,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8307,7 +8457,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8320,7 +8470,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -8362,7 +8512,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8374,7 +8524,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8387,7 +8537,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -8414,7 +8564,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8426,7 +8576,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8439,7 +8589,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -8466,7 +8616,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8478,7 +8628,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8491,7 +8641,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -8519,7 +8669,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8531,7 +8681,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8544,7 +8694,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -8574,7 +8724,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8586,7 +8736,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8599,7 +8749,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -8639,7 +8789,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8651,7 +8801,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8664,7 +8814,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -8691,7 +8841,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8703,7 +8853,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8716,7 +8866,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -8790,7 +8940,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8802,7 +8952,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8815,7 +8965,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -8873,7 +9023,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8885,7 +9035,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8898,7 +9048,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -8940,7 +9090,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8952,7 +9102,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8965,7 +9115,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Watch) GetName() string {
@@ -9028,7 +9178,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9040,7 +9190,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9053,7 +9203,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *EndWatch) GetName() string {
@@ -9086,7 +9236,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9098,7 +9248,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9111,7 +9261,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -9176,7 +9326,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9188,7 +9338,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9201,7 +9351,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Sighting) GetLink() string {
@@ -9244,7 +9394,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9256,7 +9406,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9269,7 +9419,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -9313,7 +9463,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9325,7 +9475,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9338,7 +9488,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -9390,7 +9540,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9402,7 +9552,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9415,7 +9565,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -9454,7 +9604,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9466,7 +9616,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9479,7 +9629,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 type TrustReply struct {
@@ -9491,7 +9641,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9503,7 +9653,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9516,7 +9666,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -9537,7 +9687,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9549,7 +9699,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9562,7 +9712,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -9594,7 +9744,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9606,7 +9756,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9619,7 +9769,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -9675,7 +9825,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9687,7 +9837,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9700,7 +9850,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -9730,7 +9880,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9742,7 +9892,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9755,7 +9905,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -9789,7 +9939,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9801,7 +9951,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9850,7 +10000,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9862,7 +10012,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9972,7 +10122,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9984,7 +10134,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10073,7 +10223,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10085,7 +10235,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10127,7 +10277,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10139,7 +10289,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10193,7 +10343,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10205,7 +10355,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10249,7 +10399,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10261,7 +10411,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10335,7 +10485,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10347,7 +10497,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10432,7 +10582,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10444,7 +10594,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10506,7 +10656,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10518,7 +10668,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10566,7 +10716,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10578,7 +10728,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10591,7 +10741,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 0}
+	return file_agent_proto_rawDescGZIP(), []int{77, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -10618,7 +10768,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10630,7 +10780,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10643,7 +10793,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 1}
+	return file_agent_proto_rawDescGZIP(), []int{77, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -10663,7 +10813,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10675,7 +10825,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10688,7 +10838,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 2}
+	return file_agent_proto_rawDescGZIP(), []int{77, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -10715,7 +10865,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10727,7 +10877,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10740,7 +10890,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 3}
+	return file_agent_proto_rawDescGZIP(), []int{77, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -10771,7 +10921,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10783,7 +10933,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10796,7 +10946,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 4}
+	return file_agent_proto_rawDescGZIP(), []int{77, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -10847,7 +10997,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10859,7 +11009,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10872,7 +11022,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 5}
+	return file_agent_proto_rawDescGZIP(), []int{77, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -10916,7 +11066,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10928,7 +11078,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10941,7 +11091,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 6}
+	return file_agent_proto_rawDescGZIP(), []int{77, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -11094,7 +11244,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xdb\t\n" +
+	"\x05value\"\x98\n" +
+	"\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -11125,7 +11276,10 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"burst_mbps\x18  \x01(\x05R\tburstMbps\x12\x19\n" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12\x1a\n" +
-	"\bfirmware\x18d \x03(\tR\bfirmware\x12*\n" +
+	"\bfirmware\x18d \x03(\tR\bfirmware\x12\x1b\n" +
+	"\bplatform\x18\xb4\x06 \x01(\tR\bplatform\x12\x1e\n" +
+	"\n" +
+	"confirm_cd\x18\xb5\x06 \x01(\bR\tconfirmCd\x12*\n" +
 	"\x05disks\x18\xb4\x01 \x03(\v2\x13.mica.agent.v1.DiskR\x05disks\x12\x1c\n" +
 	"\tuefi_data\x18\xae\x03 \x01(\fR\buefiData\x12\x17\n" +
 	"\x06memory\x18\xf4\x03 \x01(\tR\x06memory\x12\x1d\n" +
@@ -11443,7 +11597,7 @@ const file_agent_proto_rawDesc = "" +
 	"\brebooted\x18\xa6\x02 \x01(\bR\brebooted\x12.\n" +
 	"\x06upload\x18\xd4\x02 \x01(\v2\x15.mica.agent.v1.UploadR\x06upload\x12*\n" +
 	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
-	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\x8d\x02\n" +
+	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\xf4\x02\n" +
 	"\x06Import\x12\x11\n" +
 	"\x03url\x18\x90\x03 \x01(\tR\x03url\x12\x15\n" +
 	"\x05reach\x18\x91\x03 \x03(\tR\x05reach\x12\x15\n" +
@@ -11454,7 +11608,19 @@ const file_agent_proto_rawDesc = "" +
 	"\bbootable\x18\x96\x03 \x01(\bR\bbootable\x12\x17\n" +
 	"\x06upload\x18\x97\x03 \x01(\tR\x06upload\x12\x1b\n" +
 	"\bchecksum\x18\x98\x03 \x01(\tR\bchecksum\x12$\n" +
-	"\rchecksum_list\x18\x99\x03 \x01(\tR\fchecksumList\"\xab\x01\n" +
+	"\rchecksum_list\x18\x99\x03 \x01(\tR\fchecksumList\x12\x1c\n" +
+	"\tall_disks\x18\xb4\x06 \x01(\bR\ballDisks\x12\x1d\n" +
+	"\tdescribed\x18\xb5\x06 \x01(\bR\tdescribed\x12\x13\n" +
+	"\x04disk\x18\xb6\x06 \x01(\x05R\x04disk\x12\x13\n" +
+	"\x04root\x18\xb7\x06 \x01(\tR\x04root\"\xa4\x01\n" +
+	"\tAppliance\x12\x15\n" +
+	"\x05disks\x18\xb4\x06 \x01(\x05R\x05disks\x12\x19\n" +
+	"\awindows\x18\xb5\x06 \x01(\bR\awindows\x12 \n" +
+	"\vsecure_boot\x18\xb6\x06 \x01(\bR\n" +
+	"secureBoot\x12\x11\n" +
+	"\x03tpm\x18\xb7\x06 \x01(\bR\x03tpm\x12\x17\n" +
+	"\x06virtio\x18\xb8\x06 \x01(\bR\x06virtio\x12\x17\n" +
+	"\x06source\x18\xb9\x06 \x01(\tR\x06source\"\xab\x01\n" +
 	"\x06Export\x12\x0f\n" +
 	"\x02id\x18\x90\x03 \x01(\tR\x02id\x12\x1b\n" +
 	"\bsnapshot\x18\x91\x03 \x01(\tR\bsnapshot\x12\x11\n" +
@@ -11638,7 +11804,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05state\x18\x02 \x01(\x0e2\x1e.mica.agent.v1.NATStatus.StateR\x05state\"\x1c\n" +
 	"\x05State\x12\t\n" +
 	"\x05WORKS\x10\x00\x12\b\n" +
-	"\x04GONE\x10\x01\"\xec\x03\n" +
+	"\x04GONE\x10\x01\"\x92\x04\n" +
 	"\n" +
 	"BootStatus\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -11655,7 +11821,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x05stays\x18\n" +
 	" \x01(\x03R\x05stays\x12#\n" +
 	"\rstays_message\x18\v \x01(\tR\fstaysMessage\x12B\n" +
-	"\vattachments\x18\xaa\x01 \x03(\v2\x1f.mica.agent.v1.AttachmentStatusR\vattachments\x12\x1b\n" +
+	"\vattachments\x18\xaa\x01 \x03(\v2\x1f.mica.agent.v1.AttachmentStatusR\vattachments\x12$\n" +
+	"\rpassword_data\x18\xb4\x06 \x01(\tR\fpasswordData\x12\x1b\n" +
 	"\bimpaired\x18\x84\x02 \x01(\tR\bimpaired\x12\x19\n" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12!\n" +
 	"\fdisk_deleted\x18F \x01(\bR\vdiskDeleted\"\x84\x01\n" +
@@ -11683,7 +11850,7 @@ const file_agent_proto_rawDesc = "" +
 	"\aCREATED\x10\x00\x12\v\n" +
 	"\aDELETED\x10\x01\x12\n" +
 	"\n" +
-	"\x06FAILED\x10\x02\"\xd1\x03\n" +
+	"\x06FAILED\x10\x02\"\x8a\x04\n" +
 	"\x0eSnapshotStatus\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12:\n" +
 	"\x05state\x18\xa3\x02 \x01(\x0e2#.mica.agent.v1.SnapshotStatus.StateR\x05state\x12\x1b\n" +
@@ -11697,7 +11864,8 @@ const file_agent_proto_rawDesc = "" +
 	"\tboot_mode\x18\x93\x03 \x01(\tR\bbootMode\x12\x11\n" +
 	"\x03iso\x18\xaa\x06 \x01(\bR\x03iso\x12\x1c\n" +
 	"\tuefi_data\x18\xab\x06 \x01(\fR\buefiData\x12\x1b\n" +
-	"\bchecksum\x18\x94\x03 \x01(\tR\bchecksum\x12\x19\n" +
+	"\bchecksum\x18\x94\x03 \x01(\tR\bchecksum\x127\n" +
+	"\tappliance\x18\xb4\x06 \x01(\v2\x18.mica.agent.v1.ApplianceR\tappliance\x12\x19\n" +
 	"\awritten\x18\xd4\x02 \x01(\x03R\awritten\"9\n" +
 	"\x05State\x12\v\n" +
 	"\aPENDING\x10\x00\x12\r\n" +
@@ -11992,7 +12160,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 136)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 137)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -12041,136 +12209,137 @@ var file_agent_proto_goTypes = []any{
 	(*VolumeFrom)(nil),                // 44: mica.agent.v1.VolumeFrom
 	(*Snapshot)(nil),                  // 45: mica.agent.v1.Snapshot
 	(*Import)(nil),                    // 46: mica.agent.v1.Import
-	(*Export)(nil),                    // 47: mica.agent.v1.Export
-	(*Upload)(nil),                    // 48: mica.agent.v1.Upload
-	(*Line)(nil),                      // 49: mica.agent.v1.Line
-	(*VPC)(nil),                       // 50: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 51: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 52: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 53: mica.agent.v1.Peering
-	(*PrefixList)(nil),                // 54: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 55: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 56: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),               // 57: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 58: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 59: mica.agent.v1.Route
-	(*Members)(nil),                   // 60: mica.agent.v1.Members
-	(*Remote)(nil),                    // 61: mica.agent.v1.Remote
-	(*Group)(nil),                     // 62: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 63: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 64: mica.agent.v1.Rule
-	(*Report)(nil),                    // 65: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 66: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 67: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 68: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 69: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 70: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 71: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 72: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 73: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 74: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 75: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 76: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 77: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 78: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 79: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),             // 80: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 81: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 82: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 83: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 84: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 85: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 86: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 87: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 88: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 89: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 90: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 91: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 92: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 93: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 94: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 95: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 96: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 97: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 98: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 99: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 100: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 101: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 102: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 103: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 104: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 105: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 106: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 107: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 108: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 109: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 110: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 111: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 112: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 113: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 114: mica.agent.v1.ConnectKeysReply
-	nil,                               // 115: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 116: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 117: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 118: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 119: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 120: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 121: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 122: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 123: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 124: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 125: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 126: mica.agent.v1.Balancer.Target
-	nil,                               // 127: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 128: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 129: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 130: mica.agent.v1.NodeStatus.Health
-	nil,                               // 131: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 132: mica.agent.v1.Metadata.NoticesEntry
-	nil,                               // 133: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 134: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 135: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 136: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 137: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 138: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 139: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 140: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 141: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 142: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Appliance)(nil),                 // 47: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 48: mica.agent.v1.Export
+	(*Upload)(nil),                    // 49: mica.agent.v1.Upload
+	(*Line)(nil),                      // 50: mica.agent.v1.Line
+	(*VPC)(nil),                       // 51: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 52: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 53: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 54: mica.agent.v1.Peering
+	(*PrefixList)(nil),                // 55: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 56: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 57: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),               // 58: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 59: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 60: mica.agent.v1.Route
+	(*Members)(nil),                   // 61: mica.agent.v1.Members
+	(*Remote)(nil),                    // 62: mica.agent.v1.Remote
+	(*Group)(nil),                     // 63: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 64: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 65: mica.agent.v1.Rule
+	(*Report)(nil),                    // 66: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 67: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 68: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 69: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 70: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 71: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 72: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 73: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 74: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 75: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 76: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 77: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 78: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 79: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 80: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),             // 81: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 82: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 83: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 84: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 85: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 86: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 87: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 88: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 89: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 90: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 91: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 92: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 93: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 94: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 95: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 96: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 97: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 98: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 99: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 100: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 101: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 102: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 103: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 104: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 105: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 106: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 107: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 108: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 109: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 110: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 111: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 112: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 113: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 114: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 115: mica.agent.v1.ConnectKeysReply
+	nil,                               // 116: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 117: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 118: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 119: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 120: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 121: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 122: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 123: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 124: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 125: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 126: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 127: mica.agent.v1.Balancer.Target
+	nil,                               // 128: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 129: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 130: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 131: mica.agent.v1.NodeStatus.Health
+	nil,                               // 132: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 133: mica.agent.v1.Metadata.NoticesEntry
+	nil,                               // 134: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 135: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 136: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 137: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 138: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 139: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 140: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 141: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 142: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 143: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	115, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	116, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	65,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	106, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	66,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	107, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	77,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	78,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	116, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	117, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	41,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	50,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	62,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	61,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	51,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	63,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	62,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	34,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	56,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	54,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	60,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	63,  // 28: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	57,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	55,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	61,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	64,  // 28: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
 	45,  // 29: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	49,  // 30: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	47,  // 31: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	50,  // 30: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	48,  // 31: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	27,  // 32: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 33: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	25,  // 34: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
@@ -12179,7 +12348,7 @@ var file_agent_proto_depIdxs = []int32{
 	30,  // 37: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	31,  // 38: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	29,  // 39: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	70,  // 40: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	71,  // 40: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	24,  // 41: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 42: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	26,  // 43: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
@@ -12190,114 +12359,115 @@ var file_agent_proto_depIdxs = []int32{
 	2,   // 48: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
 	32,  // 49: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
 	35,  // 50: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	117, // 51: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	119, // 52: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	124, // 53: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	118, // 54: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	129, // 55: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	131, // 56: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	118, // 51: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	120, // 52: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	125, // 53: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	119, // 54: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	130, // 55: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	132, // 56: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	39,  // 57: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	38,  // 58: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	132, // 59: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	133, // 59: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	40,  // 60: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	44,  // 61: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	44,  // 62: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	48,  // 63: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	49,  // 63: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	46,  // 64: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	58,  // 65: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	55,  // 66: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	51,  // 67: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	53,  // 68: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	57,  // 69: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	52,  // 70: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	59,  // 71: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	64,  // 72: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	55,  // 73: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	72,  // 74: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	75,  // 75: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	71,  // 76: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	59,  // 65: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	56,  // 66: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	52,  // 67: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	54,  // 68: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	58,  // 69: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	53,  // 70: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	60,  // 71: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	65,  // 72: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	56,  // 73: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	73,  // 74: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	76,  // 75: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	72,  // 76: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
 	36,  // 77: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	76,  // 78: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	77,  // 78: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
 	28,  // 79: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	66,  // 80: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	68,  // 81: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	67,  // 82: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	67,  // 80: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	69,  // 81: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	68,  // 82: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
 	23,  // 83: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
 	41,  // 84: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
 	41,  // 85: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	69,  // 86: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	70,  // 86: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
 	3,   // 87: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	74,  // 88: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	73,  // 89: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	75,  // 88: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	74,  // 89: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
 	4,   // 90: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	5,   // 91: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
 	6,   // 92: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	94,  // 93: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	95,  // 94: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	98,  // 95: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	99,  // 96: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	102, // 97: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	103, // 98: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	93,  // 99: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	89,  // 100: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	91,  // 101: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	92,  // 102: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	86,  // 103: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	87,  // 104: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	88,  // 105: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	96,  // 106: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	80,  // 107: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	97,  // 108: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	78,  // 109: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	79,  // 110: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	81,  // 111: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	83,  // 112: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	85,  // 113: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	133, // 114: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	134, // 115: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	135, // 116: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	136, // 117: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	137, // 118: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	138, // 119: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	139, // 120: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	140, // 121: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	101, // 122: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	105, // 123: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	101, // 124: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	108, // 125: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	141, // 126: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	142, // 127: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	120, // 128: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	127, // 129: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	122, // 130: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	123, // 131: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	121, // 132: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	121, // 133: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	128, // 134: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	125, // 135: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	126, // 136: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	130, // 137: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 138: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	107, // 139: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	111, // 140: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	107, // 141: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	109, // 142: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	42,  // 143: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	113, // 144: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 145: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 146: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	107, // 147: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	112, // 148: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	107, // 149: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	110, // 150: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	43,  // 151: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	114, // 152: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 153: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	146, // [146:154] is the sub-list for method output_type
-	138, // [138:146] is the sub-list for method input_type
-	138, // [138:138] is the sub-list for extension type_name
-	138, // [138:138] is the sub-list for extension extendee
-	0,   // [0:138] is the sub-list for field type_name
+	47,  // 93: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	95,  // 94: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	96,  // 95: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	99,  // 96: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	100, // 97: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	103, // 98: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	104, // 99: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	94,  // 100: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	90,  // 101: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	92,  // 102: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	93,  // 103: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	87,  // 104: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	88,  // 105: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	89,  // 106: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	97,  // 107: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	81,  // 108: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	98,  // 109: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	79,  // 110: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	80,  // 111: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	82,  // 112: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	84,  // 113: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	86,  // 114: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	134, // 115: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	135, // 116: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	136, // 117: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	137, // 118: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	138, // 119: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	139, // 120: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	140, // 121: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	141, // 122: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	102, // 123: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	106, // 124: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	102, // 125: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	109, // 126: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	142, // 127: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	143, // 128: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	121, // 129: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	128, // 130: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	123, // 131: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	124, // 132: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	122, // 133: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	122, // 134: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	129, // 135: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	126, // 136: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	127, // 137: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	131, // 138: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 139: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	108, // 140: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	112, // 141: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	108, // 142: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	110, // 143: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	42,  // 144: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	114, // 145: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 146: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 147: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	108, // 148: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	113, // 149: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	108, // 150: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	111, // 151: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	43,  // 152: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	115, // 153: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 154: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	147, // [147:155] is the sub-list for method output_type
+	139, // [139:147] is the sub-list for method input_type
+	139, // [139:139] is the sub-list for extension type_name
+	139, // [139:139] is the sub-list for extension extendee
+	0,   // [0:139] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -12335,7 +12505,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[70].OneofWrappers = []any{
+	file_agent_proto_msgTypes[71].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -12358,7 +12528,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[76].OneofWrappers = []any{
+	file_agent_proto_msgTypes[77].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -12374,7 +12544,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   136,
+			NumMessages:   137,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -21,6 +21,10 @@ const (
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureVerifiedImports: the agent verifies the checksums of imported disks, and imports uploaded files.
 	FeatureVerifiedImports = "verified-imports"
+	// FeatureOVADisks: the agent imports every disk of an OVA, and reports its descriptor.
+	FeatureOVADisks = "ova-disks"
+	// FeatureWindows: Windows guests get Hyper-V enlightenments under KVM, and the agent reports their passwords.
+	FeatureWindows = "windows"
 	// FeatureARM64: the host boots arm64 guests. An earlier release on an arm64 machine reports the architecture, but cannot.
 	FeatureARM64 = "arm64-guests"
 	// FeatureNested: guests can run virtual machines.
@@ -46,6 +50,9 @@ func (i *Instance) Needs() (features []string) {
 	}
 	if i.CPUClass == CPUDedicated {
 		features = append(features, FeatureDedicatedCores)
+	}
+	if i.Platform == PlatformWindows {
+		features = append(features, FeatureWindows)
 	}
 	if i.Store.Disks > 0 {
 		features = append(features, FeatureInstanceStore)

@@ -26,6 +26,10 @@ type DiskImport struct {
 	ChecksumList string `since:"9"`
 	// Checksum is the digest that the file must have, such as sha256:... With a ChecksumList, the host reports it at the end.
 	Checksum string `since:"9"`
+
+	OVA OVADisk `since:"10"`
+	// Appliance is reported by the host. The lifecycle package writes it.
+	Appliance Appliance `since:"10"`
 }
 
 // Verified reports whether the import requires a host with FeatureVerifiedImports.
@@ -58,7 +62,7 @@ type ImageTask struct {
 	Disks    []TaskDisk
 	Arch     string
 	BootMode string // empty: as the root looks
-	Platform string
+	Platform string // Linux or Windows; empty: as an OVA says, or else Linux
 
 	// Image is what is exported, or what the import has made.
 	Image string

@@ -61,6 +61,7 @@ type Instance struct {
 	ImageID        string
 	Type           string
 	Arch           string
+	Platform       string `since:"10"` // of its image: PlatformWindows or empty
 	KeyName        string
 	PublicKey      string // of KeyName, as it was at launch
 	SubnetID       string
@@ -124,6 +125,8 @@ type Instance struct {
 
 	// Outcome is written by the lifecycle package.
 	Outcome Outcome
+	// Password is written by the lifecycle package.
+	Password Password `since:"10"`
 
 	// Terminated is written by the lifecycle package when all is released; the row is
 	// shown for an hour longer.

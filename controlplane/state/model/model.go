@@ -234,6 +234,7 @@ type Image struct {
 	VirtualBytes int64
 	Arch         string
 	RootDevice   string // /dev/xvda
+	Platform     string `since:"10"` // PlatformWindows or empty
 	SnapshotID   string // stands for the root volume's content
 	BootMode     string // legacy-bios, uefi or uefi-preferred
 	SecureBoot   bool   `since:"2"` // its guests start only what is signed

@@ -56,6 +56,8 @@ type Snapshot struct {
 	Upload SnapshotUpload
 	// Import is set of one that is made of a disk in a file.
 	Import DiskImport `since:"3"`
+	// Platform is PlatformWindows for the root disk of a Windows instance or import. RegisterImage passes it on.
+	Platform string `since:"10"`
 
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
 	Backup string `since:"7"`
