@@ -23,6 +23,8 @@ const (
 	InternetGateway = "igw"
 	VPNGateway      = "vgw"
 	CustomerGateway = "cgw"
+	LAN             = "op" // an Outpost
+	LocalGateway    = "lgw"
 	PublicExclusion = "vpcbpa-exclude"
 	Interface       = "eni"
 	Attachment      = "eni-attach"

@@ -30,6 +30,7 @@ const (
 	noAccel     = "without the required acceleration"
 	noProcessor = "with a different processor than the hibernated guest"
 	noFirmware  = "without the required UEFI firmware"
+	noLAN       = "without the required LAN"
 	noFeature   = "without support for hibernation, instance stores, CPU options or nested virtualization"
 	noDisks     = "unable to attach that many disks"
 	noAllocated = "allocated as Dedicated Hosts"
@@ -42,7 +43,7 @@ const (
 	noDisk      = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noLAN, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

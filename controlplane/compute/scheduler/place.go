@@ -257,6 +257,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noProcessor
 	case lacks(h.Firmware, p.r.Firmware):
 		return noFirmware
+	case lacks(h.LANs, p.r.LANs):
+		return noLAN
 	case lacks(h.Features, p.r.Features):
 		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:

@@ -26,6 +26,8 @@ type Host struct {
 	Firmware []string
 	// Features are what else guests can have there that hosts of older releases lack.
 	Features []string
+	// LANs are the IDs of the LANs that guests can join there.
+	LANs []string
 	// Disks is how many disks a guest can have there, its root included; 0 is the root alone.
 	Disks int
 
@@ -194,6 +196,7 @@ type Request struct {
 	Arch      string
 	Accel     string   // that the host must have; empty is any
 	Firmware  []string // the same
+	LANs      []string // the same
 	Features  []string // the same
 	Disks     int      // that each boot has besides its root
 	VCPUs     int

@@ -19,6 +19,8 @@ const (
 	FeatureBackups = "backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
 	FeatureVPCEndpoints = "vpc-endpoints"
+	// FeatureLAN: the agent connects local network interfaces to LANs.
+	FeatureLAN = "lan"
 	// FeatureVerifiedImports: the agent verifies the checksums of imported disks, and imports uploaded files.
 	FeatureVerifiedImports = "verified-imports"
 	// FeatureOVADisks: the agent imports every disk of an OVA, and reports its descriptor.

@@ -173,6 +173,8 @@ type Host struct {
 	// says where that is, or why there is none.
 	Repository      string `since:"2"`
 	RepositoryPlace string `since:"2"`
+	// LANs says which of the operator's LANs guests can join there.
+	LANs HostLANs `since:"10"`
 
 	// Nodes is its topology as it registered. VCPUs and MemoryMiB exclude the dedicated cores and all huge pages.
 	// CoresProblem says why a part of its setting dedicated-cpus has no effect.

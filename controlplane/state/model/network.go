@@ -59,6 +59,8 @@ type Subnet struct {
 	VNI      int    // VXLAN network identifier, one for each subnet of the cluster
 	Created  time.Time
 	Tags     Tags
+
+	LAN SubnetLAN `since:"10"`
 }
 
 // Route is an entry of a route table. It has exactly one of Destination, IPv6Destination and PrefixList.
@@ -196,6 +198,9 @@ type Interface struct {
 	Leaving Leaving
 
 	Tracking ConnectionTracking `since:"9"`
+	// LAN is the ID of the LAN that the interface is on instead of its VPC: it is a local network interface. The
+	// attachment decides that, and it lasts as long as the attachment.
+	LAN string `since:"10"`
 }
 
 // Leaving is how an interface is to leave a guest.

@@ -3980,6 +3980,38 @@ func (v *DescribeLaunchTemplatesRequest) DecodeQuery(d *query.Decoder, n *query.
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeLocalGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LocalGatewayId":
+			v.LocalGatewayIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.LocalGatewayIds = append(v.LocalGatewayIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeLockedSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -12999,6 +13031,14 @@ func (v *DescribeLaunchTemplatesRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeLaunchTemplatesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeLocalGatewaysRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeLocalGatewaysRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeLockedSnapshotsRequest) AsksDryRun() (asked, has bool) {

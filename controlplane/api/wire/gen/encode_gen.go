@@ -2623,6 +2623,24 @@ func (v *DescribeLaunchTemplatesResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeLocalGatewaysResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.LocalGateways != nil {
+		b = append(b, "<localGatewaySet>"...)
+		for _, e := range v.LocalGateways {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</localGatewaySet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeLockedSnapshotsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -7855,6 +7873,27 @@ func (v *LoadBalancersConfig) AppendXML(b []byte) []byte {
 		b = append(b, "<targetGroupsConfig>"...)
 		b = v.TargetGroupsConfig.AppendXML(b)
 		b = append(b, "</targetGroupsConfig>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *LocalGateway) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<localGatewayId>", v.LocalGatewayId)
+	b = xmlenc.String(b, "<outpostArn>", v.OutpostArn)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.String(b, "<state>", v.State)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
 	}
 	return b
 }

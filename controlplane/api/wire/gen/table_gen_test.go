@@ -473,6 +473,9 @@ var table = wiretest.Table{
 	"DeleteEgressOnlyInternetGateway": func() (query.Decodable, protocol.Output) {
 		return new(gen.DeleteEgressOnlyInternetGatewayRequest), new(gen.DeleteEgressOnlyInternetGatewayResult)
 	},
+	"DescribeLocalGateways": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeLocalGatewaysRequest), new(gen.DescribeLocalGatewaysResult)
+	},
 	"CreateVpnGateway": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateVpnGatewayRequest), new(gen.CreateVpnGatewayResult)
 	},

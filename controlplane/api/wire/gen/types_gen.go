@@ -2346,6 +2346,21 @@ type DescribeLaunchTemplatesResult struct {
 	NextToken       *string           `xml:"nextToken"`
 }
 
+// DescribeLocalGatewaysRequest is the structure of that name in the model.
+type DescribeLocalGatewaysRequest struct {
+	LocalGatewayIds []string
+	Filters         []*Filter
+	MaxResults      *int64
+	NextToken       *string
+	DryRun          *bool
+}
+
+// DescribeLocalGatewaysResult is the structure of that name in the model.
+type DescribeLocalGatewaysResult struct {
+	LocalGateways []*LocalGateway `xml:"localGatewaySet>item"`
+	NextToken     *string         `xml:"nextToken"`
+}
+
 // DescribeLockedSnapshotsRequest is the structure of that name in the model.
 type DescribeLockedSnapshotsRequest struct {
 	Filters     []*Filter
@@ -5632,6 +5647,15 @@ type ListVolumesInRecycleBinResult struct {
 type LoadBalancersConfig struct {
 	ClassicLoadBalancersConfig *ClassicLoadBalancersConfig `xml:"classicLoadBalancersConfig"`
 	TargetGroupsConfig         *TargetGroupsConfig         `xml:"targetGroupsConfig"`
+}
+
+// LocalGateway is the structure of that name in the model.
+type LocalGateway struct {
+	LocalGatewayId *string `xml:"localGatewayId"`
+	OutpostArn     *string `xml:"outpostArn"`
+	OwnerId        *string `xml:"ownerId"`
+	State          *string `xml:"state"`
+	Tags           []*Tag  `xml:"tagSet>item"`
 }
 
 // LockSnapshotRequest is the structure of that name in the model.
