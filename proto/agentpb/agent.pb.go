@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65, 0}
+	return file_agent_proto_rawDescGZIP(), []int{67, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67, 0}
+	return file_agent_proto_rawDescGZIP(), []int{69, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 0}
+	return file_agent_proto_rawDescGZIP(), []int{71, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70, 0}
+	return file_agent_proto_rawDescGZIP(), []int{72, 0}
 }
 
 type Measurements struct {
@@ -1589,7 +1589,7 @@ func (x *Update) GetMore() bool {
 
 // Item is one thing this host is to have. Keys: boot/<instance>, volume/<id>,
 // vpc/<id>, group/<id>, remote/<interface>, nic/<interface>, nat/<interface>, list/<id>,
-// members/all, snapshot/<id>, line/<id>, export/<id>, template/<id>.
+// members/all, snapshot/<id>, line/<id>, export/<id>, template/<id>, lan/<id>.
 type Item struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
@@ -1604,6 +1604,7 @@ type Item struct {
 	//	*Item_FlowLog
 	//	*Item_PrefixList
 	//	*Item_Members
+	//	*Item_Lan
 	//	*Item_Neighbour
 	//	*Item_Snapshot
 	//	*Item_Line
@@ -1742,6 +1743,15 @@ func (x *Item) GetMembers() *Members {
 	return nil
 }
 
+func (x *Item) GetLan() *LAN {
+	if x != nil {
+		if x, ok := x.Value.(*Item_Lan); ok {
+			return x.Lan
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetNeighbour() *Neighbour {
 	if x != nil {
 		if x, ok := x.Value.(*Item_Neighbour); ok {
@@ -1834,6 +1844,10 @@ type Item_Members struct {
 	Members *Members `protobuf:"bytes,230,opt,name=members,proto3,oneof"`
 }
 
+type Item_Lan struct {
+	Lan *LAN `protobuf:"bytes,800,opt,name=lan,proto3,oneof"`
+}
+
 type Item_Neighbour struct {
 	Neighbour *Neighbour `protobuf:"bytes,110,opt,name=neighbour,proto3,oneof"`
 }
@@ -1871,6 +1885,8 @@ func (*Item_FlowLog) isItem_Value() {}
 func (*Item_PrefixList) isItem_Value() {}
 
 func (*Item_Members) isItem_Value() {}
+
+func (*Item_Lan) isItem_Value() {}
 
 func (*Item_Neighbour) isItem_Value() {}
 
@@ -2771,6 +2787,7 @@ type Interface struct {
 	Secondary       []*PrivateAddress      `protobuf:"bytes,20,rep,name=secondary,proto3" json:"secondary,omitempty"`
 	Attachment      string                 `protobuf:"bytes,170,opt,name=attachment,proto3" json:"attachment,omitempty"` // eni-attach-...; statuses name it
 	Detach          Interface_Detach       `protobuf:"varint,171,opt,name=detach,proto3,enum=mica.agent.v1.Interface_Detach" json:"detach,omitempty"`
+	Lan             *LAN                   `protobuf:"bytes,800,opt,name=lan,proto3" json:"lan,omitempty"` // set for a local network interface, which is on this LAN and not in its VPC
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -2889,6 +2906,143 @@ func (x *Interface) GetDetach() Interface_Detach {
 	return Interface_NO
 }
 
+func (x *Interface) GetLan() *LAN {
+	if x != nil {
+		return x.Lan
+	}
+	return nil
+}
+
+// LAN is one of the owner's networks, as one host reaches it. Only hosts with the feature "lan" get it.
+type LAN struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Device        string                 `protobuf:"bytes,3,opt,name=device,proto3" json:"device,omitempty"` // on this host; empty in an Interface that must not reach the LAN, for example after a revocation
+	Vlan          int32                  `protobuf:"varint,4,opt,name=vlan,proto3" json:"vlan,omitempty"`    // 0 is untagged
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LAN) Reset() {
+	*x = LAN{}
+	mi := &file_agent_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LAN) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LAN) ProtoMessage() {}
+
+func (x *LAN) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LAN.ProtoReflect.Descriptor instead.
+func (*LAN) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *LAN) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *LAN) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *LAN) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *LAN) GetVlan() int32 {
+	if x != nil {
+		return x.Vlan
+	}
+	return 0
+}
+
+// LANStatus is the result of a host's check of a LAN's device.
+type LANStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Problem       string                 `protobuf:"bytes,2,opt,name=problem,proto3" json:"problem,omitempty"` // why guests cannot join the LAN here; empty if they can
+	Warning       string                 `protobuf:"bytes,3,opt,name=warning,proto3" json:"warning,omitempty"` // a risk that the operator should know
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LANStatus) Reset() {
+	*x = LANStatus{}
+	mi := &file_agent_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LANStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LANStatus) ProtoMessage() {}
+
+func (x *LANStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LANStatus.ProtoReflect.Descriptor instead.
+func (*LANStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *LANStatus) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *LANStatus) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+func (x *LANStatus) GetWarning() string {
+	if x != nil {
+		return x.Warning
+	}
+	return ""
+}
+
 // PrivateAddress is a private address and the public one that stands for it, if any.
 type PrivateAddress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2900,7 +3054,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2912,7 +3066,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2925,7 +3079,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -2957,7 +3111,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2969,7 +3123,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2982,7 +3136,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *NATGateway) GetId() string {
@@ -3041,7 +3195,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3053,7 +3207,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3066,7 +3220,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Balancer) GetArn() string {
@@ -3117,7 +3271,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3129,7 +3283,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3142,7 +3296,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -3210,7 +3364,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3222,7 +3376,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3235,7 +3389,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -3446,7 +3600,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3458,7 +3612,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3471,7 +3625,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -3513,13 +3667,14 @@ type InterfaceMeta struct {
 	Secondary      []*AddressMeta         `protobuf:"bytes,13,rep,name=secondary,proto3" json:"secondary,omitempty"` // private addresses besides private_ip
 	Hostname       string                 `protobuf:"bytes,14,opt,name=hostname,proto3" json:"hostname,omitempty"`   // private DNS name, full
 	PublicHostname string                 `protobuf:"bytes,15,opt,name=public_hostname,json=publicHostname,proto3" json:"public_hostname,omitempty"`
+	Local          bool                   `protobuf:"varint,800,opt,name=local,proto3" json:"local,omitempty"` // it is on a LAN, and has no address in the VPC
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3531,7 +3686,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3544,7 +3699,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -3652,6 +3807,13 @@ func (x *InterfaceMeta) GetPublicHostname() string {
 	return ""
 }
 
+func (x *InterfaceMeta) GetLocal() bool {
+	if x != nil {
+		return x.Local
+	}
+	return false
+}
+
 // AddressMeta is a private address and the public one that stands for it, if there is one.
 type AddressMeta struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3663,7 +3825,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3675,7 +3837,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3688,7 +3850,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -3748,7 +3910,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3760,7 +3922,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3773,7 +3935,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Volume) GetId() string {
@@ -3927,7 +4089,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3939,7 +4101,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3952,7 +4114,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -3979,7 +4141,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3991,7 +4153,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4004,7 +4166,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -4026,7 +4188,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4038,7 +4200,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4051,7 +4213,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -4096,7 +4258,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4108,7 +4270,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4121,7 +4283,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Snapshot) GetId() string {
@@ -4225,7 +4387,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4237,7 +4399,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4250,7 +4412,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Import) GetUrl() string {
@@ -4366,7 +4528,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4378,7 +4540,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4391,7 +4553,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -4452,7 +4614,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4464,7 +4626,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4477,7 +4639,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Export) GetId() string {
@@ -4541,7 +4703,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4553,7 +4715,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4566,7 +4728,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -4604,7 +4766,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4616,7 +4778,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4629,7 +4791,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Line) GetId() string {
@@ -4680,7 +4842,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4692,7 +4854,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4705,7 +4867,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *VPC) GetId() string {
@@ -4802,7 +4964,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4814,7 +4976,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4827,7 +4989,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *ACL) GetId() string {
@@ -4858,7 +5020,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4870,7 +5032,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4883,7 +5045,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -4940,7 +5102,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4952,7 +5114,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4965,7 +5127,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Peering) GetId() string {
@@ -5006,7 +5168,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5018,7 +5180,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5031,7 +5193,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *PrefixList) GetId() string {
@@ -5065,7 +5227,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5077,7 +5239,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5090,7 +5252,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Name) GetHost() string {
@@ -5153,7 +5315,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5165,7 +5327,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5178,7 +5340,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *FlowLog) GetId() string {
@@ -5251,7 +5413,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5263,7 +5425,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5276,7 +5438,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5329,7 +5491,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5341,7 +5503,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5354,7 +5516,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Subnet) GetId() string {
@@ -5416,7 +5578,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5428,7 +5590,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5441,7 +5603,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Route) GetDestination() string {
@@ -5470,7 +5632,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5482,7 +5644,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5495,7 +5657,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -5521,7 +5683,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5533,7 +5695,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5546,7 +5708,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Remote) GetId() string {
@@ -5618,7 +5780,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5630,7 +5792,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5643,7 +5805,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Group) GetId() string {
@@ -5697,7 +5859,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5709,7 +5871,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5722,7 +5884,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Neighbour) GetId() string {
@@ -5776,7 +5938,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5788,7 +5950,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5801,7 +5963,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Rule) GetId() string {
@@ -5877,7 +6039,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5889,7 +6051,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5902,7 +6064,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -5971,7 +6133,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5983,7 +6145,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5996,7 +6158,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -6019,7 +6181,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6031,7 +6193,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6044,7 +6206,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -6087,6 +6249,7 @@ type HostStatus struct {
 	Machines        []string      `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
 	Cpu             string        `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
 	Firmware        []string      `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
+	Lans            []*LANStatus  `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`                                              // of all assigned LANs, by id
 	Repository      string        `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
 	RepositoryPlace string        `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
 	Devices         []*HostDevice `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
@@ -6096,7 +6259,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6108,7 +6271,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6121,7 +6284,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -6169,6 +6332,13 @@ func (x *HostStatus) GetCpu() string {
 func (x *HostStatus) GetFirmware() []string {
 	if x != nil {
 		return x.Firmware
+	}
+	return nil
+}
+
+func (x *HostStatus) GetLans() []*LANStatus {
+	if x != nil {
+		return x.Lans
 	}
 	return nil
 }
@@ -6228,7 +6398,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6240,7 +6410,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6253,7 +6423,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -6388,7 +6558,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6400,7 +6570,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6413,7 +6583,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -6449,7 +6619,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6461,7 +6631,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6474,7 +6644,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *NATStatus) GetId() string {
@@ -6518,7 +6688,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6530,7 +6700,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6543,7 +6713,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -6669,7 +6839,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6681,7 +6851,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6694,7 +6864,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -6722,7 +6892,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +6904,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +6917,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Step) GetName() string {
@@ -6787,7 +6957,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6799,7 +6969,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6812,7 +6982,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -6895,7 +7065,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6907,7 +7077,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6920,7 +7090,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -7062,7 +7232,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7074,7 +7244,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7087,7 +7257,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Command) GetId() uint64 {
@@ -7433,7 +7603,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7445,7 +7615,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7458,7 +7628,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -7477,7 +7647,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7489,7 +7659,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7502,7 +7672,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -7515,7 +7685,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7527,7 +7697,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7540,7 +7710,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -7568,7 +7738,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7580,7 +7750,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7593,7 +7763,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -7648,7 +7818,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7660,7 +7830,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7673,7 +7843,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -7713,7 +7883,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7725,7 +7895,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7738,7 +7908,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -7910,7 +8080,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7922,7 +8092,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7935,7 +8105,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -8005,7 +8175,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8017,7 +8187,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8030,7 +8200,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -8051,7 +8221,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8063,7 +8233,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8076,7 +8246,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -8099,7 +8269,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8111,7 +8281,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8124,7 +8294,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *KeepState) GetName() string {
@@ -8169,7 +8339,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8181,7 +8351,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8194,7 +8364,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -8241,7 +8411,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8253,7 +8423,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8266,7 +8436,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -8322,7 +8492,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8334,7 +8504,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8347,7 +8517,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -8383,7 +8553,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8395,7 +8565,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8408,7 +8578,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -8445,7 +8615,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8457,7 +8627,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8470,7 +8640,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -8512,7 +8682,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8524,7 +8694,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8537,7 +8707,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -8564,7 +8734,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8576,7 +8746,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8589,7 +8759,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -8616,7 +8786,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8628,7 +8798,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8641,7 +8811,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -8669,7 +8839,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8681,7 +8851,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8694,7 +8864,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -8724,7 +8894,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8736,7 +8906,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8749,7 +8919,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -8789,7 +8959,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8801,7 +8971,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8814,7 +8984,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -8841,7 +9011,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8853,7 +9023,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8866,7 +9036,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -8940,7 +9110,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8952,7 +9122,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8965,7 +9135,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -9023,7 +9193,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9035,7 +9205,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9048,7 +9218,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -9090,7 +9260,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9102,7 +9272,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9115,7 +9285,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Watch) GetName() string {
@@ -9178,7 +9348,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9190,7 +9360,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9203,7 +9373,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *EndWatch) GetName() string {
@@ -9236,7 +9406,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9248,7 +9418,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9261,7 +9431,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -9326,7 +9496,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9338,7 +9508,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9351,7 +9521,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Sighting) GetLink() string {
@@ -9394,7 +9564,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9406,7 +9576,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9419,7 +9589,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -9463,7 +9633,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9475,7 +9645,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9488,7 +9658,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -9540,7 +9710,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9552,7 +9722,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9565,7 +9735,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -9604,7 +9774,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9616,7 +9786,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9629,7 +9799,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 type TrustReply struct {
@@ -9641,7 +9811,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9653,7 +9823,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9666,7 +9836,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -9687,7 +9857,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9699,7 +9869,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9712,7 +9882,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -9744,7 +9914,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9756,7 +9926,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9769,7 +9939,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -9825,7 +9995,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9837,7 +10007,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9850,7 +10020,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -9880,7 +10050,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9892,7 +10062,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9905,7 +10075,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -9939,7 +10109,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9951,7 +10121,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10000,7 +10170,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10012,7 +10182,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10025,7 +10195,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 2}
+	return file_agent_proto_rawDescGZIP(), []int{30, 2}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -10122,7 +10292,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10134,7 +10304,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10147,7 +10317,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 3}
+	return file_agent_proto_rawDescGZIP(), []int{30, 3}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -10223,7 +10393,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10235,7 +10405,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10248,7 +10418,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 4}
+	return file_agent_proto_rawDescGZIP(), []int{30, 4}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -10277,7 +10447,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10289,7 +10459,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10302,7 +10472,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 5}
+	return file_agent_proto_rawDescGZIP(), []int{30, 5}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -10343,7 +10513,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10355,7 +10525,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10368,7 +10538,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 6}
+	return file_agent_proto_rawDescGZIP(), []int{30, 6}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -10399,7 +10569,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10411,7 +10581,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10424,7 +10594,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 7}
+	return file_agent_proto_rawDescGZIP(), []int{30, 7}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -10485,7 +10655,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10497,7 +10667,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10510,7 +10680,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 8}
+	return file_agent_proto_rawDescGZIP(), []int{30, 8}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -10582,7 +10752,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10594,7 +10764,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10607,7 +10777,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28, 9}
+	return file_agent_proto_rawDescGZIP(), []int{30, 9}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -10656,7 +10826,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10668,7 +10838,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10681,7 +10851,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29, 1}
+	return file_agent_proto_rawDescGZIP(), []int{31, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -10716,7 +10886,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10728,7 +10898,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10741,7 +10911,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 0}
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -10768,7 +10938,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10780,7 +10950,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10793,7 +10963,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 1}
+	return file_agent_proto_rawDescGZIP(), []int{79, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -10813,7 +10983,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10825,7 +10995,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10838,7 +11008,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 2}
+	return file_agent_proto_rawDescGZIP(), []int{79, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -10865,7 +11035,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10877,7 +11047,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10890,7 +11060,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 3}
+	return file_agent_proto_rawDescGZIP(), []int{79, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -10921,7 +11091,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10933,7 +11103,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10946,7 +11116,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 4}
+	return file_agent_proto_rawDescGZIP(), []int{79, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -10997,7 +11167,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11009,7 +11179,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11022,7 +11192,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 5}
+	return file_agent_proto_rawDescGZIP(), []int{79, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -11066,7 +11236,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11078,7 +11248,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11091,7 +11261,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 6}
+	return file_agent_proto_rawDescGZIP(), []int{79, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -11225,7 +11395,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xf8\x05\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xa1\x06\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -11237,7 +11407,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bflow_log\x18\x1e \x01(\v2\x16.mica.agent.v1.FlowLogH\x00R\aflowLog\x12<\n" +
 	"\vprefix_list\x18\x15 \x01(\v2\x19.mica.agent.v1.PrefixListH\x00R\n" +
 	"prefixList\x123\n" +
-	"\amembers\x18\xe6\x01 \x01(\v2\x16.mica.agent.v1.MembersH\x00R\amembers\x128\n" +
+	"\amembers\x18\xe6\x01 \x01(\v2\x16.mica.agent.v1.MembersH\x00R\amembers\x12'\n" +
+	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANH\x00R\x03lan\x128\n" +
 	"\tneighbour\x18n \x01(\v2\x18.mica.agent.v1.NeighbourH\x00R\tneighbour\x126\n" +
 	"\bsnapshot\x18\xa2\x02 \x01(\v2\x17.mica.agent.v1.SnapshotH\x00R\bsnapshot\x12*\n" +
 	"\x04line\x18\xa3\x02 \x01(\v2\x13.mica.agent.v1.LineH\x00R\x04line\x120\n" +
@@ -11349,7 +11520,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x18\n" +
 	"\aaddress\x18\x03 \x01(\tR\aaddress\x12\x16\n" +
 	"\x06shared\x18\x04 \x01(\bR\x06shared\x12\x16\n" +
-	"\x06cancel\x18\x05 \x01(\bR\x06cancel\"\xc5\x03\n" +
+	"\x06cancel\x18\x05 \x01(\bR\x06cancel\"\xec\x03\n" +
 	"\tInterface\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03mac\x18\x02 \x01(\tR\x03mac\x12\x15\n" +
@@ -11365,12 +11536,22 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"attachment\x18\xaa\x01 \x01(\tR\n" +
 	"attachment\x128\n" +
-	"\x06detach\x18\xab\x01 \x01(\x0e2\x1f.mica.agent.v1.Interface.DetachR\x06detach\"'\n" +
+	"\x06detach\x18\xab\x01 \x01(\x0e2\x1f.mica.agent.v1.Interface.DetachR\x06detach\x12%\n" +
+	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANR\x03lan\"'\n" +
 	"\x06Detach\x12\x06\n" +
 	"\x02NO\x10\x00\x12\t\n" +
 	"\x05ASKED\x10\x01\x12\n" +
 	"\n" +
-	"\x06FORCED\x10\x02\"L\n" +
+	"\x06FORCED\x10\x02\"U\n" +
+	"\x03LAN\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06device\x18\x03 \x01(\tR\x06device\x12\x12\n" +
+	"\x04vlan\x18\x04 \x01(\x05R\x04vlan\"O\n" +
+	"\tLANStatus\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
+	"\aproblem\x18\x02 \x01(\tR\aproblem\x12\x18\n" +
+	"\awarning\x18\x03 \x01(\tR\awarning\"L\n" +
 	"\x0ePrivateAddress\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
@@ -11528,7 +11709,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1d\n" +
 	"\n" +
-	"since_unix\x18\x03 \x01(\x03R\tsinceUnix\"\xd5\x03\n" +
+	"since_unix\x18\x03 \x01(\x03R\tsinceUnix\"\xec\x03\n" +
 	"\rInterfaceMeta\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03mac\x18\x02 \x01(\tR\x03mac\x12!\n" +
@@ -11548,7 +11729,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x05owner\x18\f \x01(\tR\x05owner\x128\n" +
 	"\tsecondary\x18\r \x03(\v2\x1a.mica.agent.v1.AddressMetaR\tsecondary\x12\x1a\n" +
 	"\bhostname\x18\x0e \x01(\tR\bhostname\x12'\n" +
-	"\x0fpublic_hostname\x18\x0f \x01(\tR\x0epublicHostname\"I\n" +
+	"\x0fpublic_hostname\x18\x0f \x01(\tR\x0epublicHostname\x12\x15\n" +
+	"\x05local\x18\xa0\x06 \x01(\bR\x05local\"I\n" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
@@ -11758,7 +11940,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xc8\x02\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xf7\x02\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -11768,7 +11950,8 @@ const file_agent_proto_rawDesc = "" +
 	"\aunready\x18\x04 \x01(\tR\aunready\x12\x1a\n" +
 	"\bmachines\x18\x05 \x03(\tR\bmachines\x12\x10\n" +
 	"\x03cpu\x18\x06 \x01(\tR\x03cpu\x12\x1a\n" +
-	"\bfirmware\x18d \x03(\tR\bfirmware\x12\x1f\n" +
+	"\bfirmware\x18d \x03(\tR\bfirmware\x12-\n" +
+	"\x04lans\x18\xa0\x06 \x03(\v2\x18.mica.agent.v1.LANStatusR\x04lans\x12\x1f\n" +
 	"\n" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
 	"repository\x12*\n" +
@@ -12160,7 +12343,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 137)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 139)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -12195,279 +12378,284 @@ var file_agent_proto_goTypes = []any{
 	(*From)(nil),                      // 30: mica.agent.v1.From
 	(*To)(nil),                        // 31: mica.agent.v1.To
 	(*Interface)(nil),                 // 32: mica.agent.v1.Interface
-	(*PrivateAddress)(nil),            // 33: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 34: mica.agent.v1.NATGateway
-	(*Balancer)(nil),                  // 35: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 36: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 37: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 38: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 39: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 40: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 41: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 42: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 43: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 44: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 45: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 46: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 47: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 48: mica.agent.v1.Export
-	(*Upload)(nil),                    // 49: mica.agent.v1.Upload
-	(*Line)(nil),                      // 50: mica.agent.v1.Line
-	(*VPC)(nil),                       // 51: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 52: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 53: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 54: mica.agent.v1.Peering
-	(*PrefixList)(nil),                // 55: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 56: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 57: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),               // 58: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 59: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 60: mica.agent.v1.Route
-	(*Members)(nil),                   // 61: mica.agent.v1.Members
-	(*Remote)(nil),                    // 62: mica.agent.v1.Remote
-	(*Group)(nil),                     // 63: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 64: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 65: mica.agent.v1.Rule
-	(*Report)(nil),                    // 66: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 67: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 68: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 69: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 70: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 71: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 72: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 73: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 74: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 75: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 76: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 77: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 78: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 79: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 80: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),             // 81: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 82: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 83: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 84: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 85: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 86: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 87: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 88: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 89: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 90: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 91: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 92: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 93: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 94: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 95: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 96: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 97: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 98: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 99: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 100: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 101: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 102: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 103: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 104: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 105: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 106: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 107: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 108: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 109: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 110: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 111: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 112: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 113: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 114: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 115: mica.agent.v1.ConnectKeysReply
-	nil,                               // 116: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 117: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 118: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 119: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 120: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 121: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 122: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 123: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 124: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 125: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 126: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 127: mica.agent.v1.Balancer.Target
-	nil,                               // 128: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 129: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 130: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 131: mica.agent.v1.NodeStatus.Health
-	nil,                               // 132: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 133: mica.agent.v1.Metadata.NoticesEntry
-	nil,                               // 134: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 135: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 136: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 137: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 138: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 139: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 140: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 141: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 142: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 143: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*LAN)(nil),                       // 33: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 34: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 35: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 36: mica.agent.v1.NATGateway
+	(*Balancer)(nil),                  // 37: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 38: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 39: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 40: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 41: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 42: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 43: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 44: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 45: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 46: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 47: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 48: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 49: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 50: mica.agent.v1.Export
+	(*Upload)(nil),                    // 51: mica.agent.v1.Upload
+	(*Line)(nil),                      // 52: mica.agent.v1.Line
+	(*VPC)(nil),                       // 53: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 54: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 55: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 56: mica.agent.v1.Peering
+	(*PrefixList)(nil),                // 57: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 58: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 59: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),               // 60: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 61: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 62: mica.agent.v1.Route
+	(*Members)(nil),                   // 63: mica.agent.v1.Members
+	(*Remote)(nil),                    // 64: mica.agent.v1.Remote
+	(*Group)(nil),                     // 65: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 66: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 67: mica.agent.v1.Rule
+	(*Report)(nil),                    // 68: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 69: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 70: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 71: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 72: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 73: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 74: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 75: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 76: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 77: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 78: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 79: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 80: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 81: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 82: mica.agent.v1.Diagnose
+	(*ReadVariables)(nil),             // 83: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 84: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 85: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 86: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 87: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 88: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 89: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 90: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 91: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 92: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 93: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 94: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 95: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 96: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 97: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 98: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 99: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 100: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 101: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 102: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 103: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 104: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 105: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 106: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 107: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 108: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 109: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 110: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 111: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 112: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 113: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 114: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 115: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 116: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 117: mica.agent.v1.ConnectKeysReply
+	nil,                               // 118: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 119: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 120: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 121: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 122: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 123: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 124: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 125: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 126: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 127: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 128: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 129: mica.agent.v1.Balancer.Target
+	nil,                               // 130: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 131: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 132: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 133: mica.agent.v1.NodeStatus.Health
+	nil,                               // 134: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 135: mica.agent.v1.Metadata.NoticesEntry
+	nil,                               // 136: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 137: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 138: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 139: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 140: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 141: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 142: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 143: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 144: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 145: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	116, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	118, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	66,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	107, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	68,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	109, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	78,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	80,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	117, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	119, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	41,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	51,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	63,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	62,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	34,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	57,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	55,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	61,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	64,  // 28: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	45,  // 29: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	50,  // 30: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	48,  // 31: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	27,  // 32: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	0,   // 33: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	25,  // 34: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	32,  // 35: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	37,  // 36: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	30,  // 37: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	31,  // 38: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	29,  // 39: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	71,  // 40: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	24,  // 41: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 42: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	26,  // 43: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	23,  // 44: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	41,  // 45: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 46: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	33,  // 47: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 48: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	32,  // 49: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	35,  // 50: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	118, // 51: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	120, // 52: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	125, // 53: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	119, // 54: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	130, // 55: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	132, // 56: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	39,  // 57: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	38,  // 58: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	133, // 59: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	40,  // 60: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	44,  // 61: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	44,  // 62: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	49,  // 63: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	46,  // 64: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	59,  // 65: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	56,  // 66: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	52,  // 67: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	54,  // 68: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	58,  // 69: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	53,  // 70: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	60,  // 71: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	65,  // 72: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	56,  // 73: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	73,  // 74: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	76,  // 75: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	72,  // 76: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	36,  // 77: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	77,  // 78: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	28,  // 79: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	67,  // 80: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	69,  // 81: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	68,  // 82: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	23,  // 83: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	41,  // 84: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	41,  // 85: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	70,  // 86: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	3,   // 87: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	75,  // 88: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	74,  // 89: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 90: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 91: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 92: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	47,  // 93: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	95,  // 94: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	96,  // 95: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	99,  // 96: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	100, // 97: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	103, // 98: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	104, // 99: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	94,  // 100: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	90,  // 101: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	92,  // 102: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	93,  // 103: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	87,  // 104: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	88,  // 105: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	89,  // 106: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	97,  // 107: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	81,  // 108: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	98,  // 109: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	79,  // 110: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	80,  // 111: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	82,  // 112: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	84,  // 113: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	86,  // 114: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	134, // 115: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	135, // 116: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	136, // 117: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	137, // 118: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	138, // 119: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	139, // 120: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	140, // 121: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	141, // 122: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	102, // 123: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	106, // 124: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	102, // 125: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	109, // 126: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	142, // 127: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	143, // 128: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	121, // 129: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	128, // 130: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	123, // 131: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	124, // 132: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	122, // 133: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	122, // 134: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	129, // 135: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	126, // 136: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	127, // 137: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	131, // 138: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 139: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	108, // 140: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	112, // 141: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	108, // 142: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	110, // 143: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	42,  // 144: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	114, // 145: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 146: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 147: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	108, // 148: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	113, // 149: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	108, // 150: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	111, // 151: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	43,  // 152: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	115, // 153: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 154: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	147, // [147:155] is the sub-list for method output_type
-	139, // [139:147] is the sub-list for method input_type
-	139, // [139:139] is the sub-list for extension type_name
-	139, // [139:139] is the sub-list for extension extendee
-	0,   // [0:139] is the sub-list for field type_name
+	43,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	53,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	65,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	64,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	36,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	59,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	57,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	63,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	33,  // 28: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	66,  // 29: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	47,  // 30: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	52,  // 31: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	50,  // 32: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	27,  // 33: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	0,   // 34: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	25,  // 35: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	32,  // 36: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	39,  // 37: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	30,  // 38: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	31,  // 39: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	29,  // 40: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	73,  // 41: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	24,  // 42: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 43: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	26,  // 44: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	23,  // 45: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	43,  // 46: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 47: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	35,  // 48: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 49: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	33,  // 50: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	32,  // 51: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	37,  // 52: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	120, // 53: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	122, // 54: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	127, // 55: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	121, // 56: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	132, // 57: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	134, // 58: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	41,  // 59: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	40,  // 60: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	135, // 61: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	42,  // 62: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	46,  // 63: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	46,  // 64: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	51,  // 65: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	48,  // 66: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	61,  // 67: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	58,  // 68: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	54,  // 69: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	56,  // 70: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	60,  // 71: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	55,  // 72: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	62,  // 73: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	67,  // 74: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	58,  // 75: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	75,  // 76: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	78,  // 77: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	74,  // 78: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	38,  // 79: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	79,  // 80: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	28,  // 81: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	69,  // 82: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	71,  // 83: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	70,  // 84: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	23,  // 85: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	43,  // 86: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	43,  // 87: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	34,  // 88: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	72,  // 89: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	3,   // 90: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	77,  // 91: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	76,  // 92: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 93: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 94: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 95: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	49,  // 96: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	97,  // 97: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	98,  // 98: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	101, // 99: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	102, // 100: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	105, // 101: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	106, // 102: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	96,  // 103: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	92,  // 104: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	94,  // 105: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	95,  // 106: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	89,  // 107: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	90,  // 108: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	91,  // 109: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	99,  // 110: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	83,  // 111: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	100, // 112: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	81,  // 113: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	82,  // 114: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	84,  // 115: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	86,  // 116: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	88,  // 117: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	136, // 118: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	137, // 119: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	138, // 120: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	139, // 121: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	140, // 122: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	141, // 123: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	142, // 124: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	143, // 125: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	104, // 126: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	108, // 127: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	104, // 128: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	111, // 129: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	144, // 130: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	145, // 131: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	123, // 132: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	130, // 133: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	125, // 134: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	126, // 135: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	124, // 136: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	124, // 137: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	131, // 138: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	128, // 139: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	129, // 140: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	133, // 141: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 142: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	110, // 143: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	114, // 144: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	110, // 145: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	112, // 146: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	44,  // 147: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	116, // 148: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 149: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 150: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	110, // 151: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	115, // 152: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	110, // 153: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	113, // 154: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	45,  // 155: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	117, // 156: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 157: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	150, // [150:158] is the sub-list for method output_type
+	142, // [142:150] is the sub-list for method input_type
+	142, // [142:142] is the sub-list for extension type_name
+	142, // [142:142] is the sub-list for extension extendee
+	0,   // [0:142] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -12499,13 +12687,14 @@ func file_agent_proto_init() {
 		(*Item_FlowLog)(nil),
 		(*Item_PrefixList)(nil),
 		(*Item_Members)(nil),
+		(*Item_Lan)(nil),
 		(*Item_Neighbour)(nil),
 		(*Item_Snapshot)(nil),
 		(*Item_Line)(nil),
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[71].OneofWrappers = []any{
+	file_agent_proto_msgTypes[73].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -12528,7 +12717,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[77].OneofWrappers = []any{
+	file_agent_proto_msgTypes[79].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -12544,7 +12733,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   137,
+			NumMessages:   139,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
