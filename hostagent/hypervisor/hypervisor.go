@@ -114,6 +114,8 @@ type Spec struct {
 	// Threads per core, in one socket. It divides VCPUs. 0 gives each vCPU its own socket.
 	Threads int
 	Nesting Nesting
+	// CPUModel is the guest's processor. The zero value is the host's own.
+	CPUModel CPUModel
 	// IOThreads is the number of threads that serve the disks, including those plugged later. 0 leaves them to QEMU's main loop.
 	IOThreads int
 

@@ -35,6 +35,8 @@ type Route struct {
 type Offer struct {
 	Definition string `json:"definition"`
 	Cookie     []byte `json:"cookie"`
+	// CPU describes the processor that the guest sees, for the receiver to compare with its own. Older releases omit it.
+	CPU string `json:"cpu,omitempty"`
 }
 
 // Answer is the receiver's to an Offer.

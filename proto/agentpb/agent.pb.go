@@ -170,7 +170,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25, 0}
+	return file_agent_proto_rawDescGZIP(), []int{27, 0}
 }
 
 type NATStatus_State int32
@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67, 0}
+	return file_agent_proto_rawDescGZIP(), []int{69, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 0}
+	return file_agent_proto_rawDescGZIP(), []int{71, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 0}
+	return file_agent_proto_rawDescGZIP(), []int{73, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72, 0}
+	return file_agent_proto_rawDescGZIP(), []int{74, 0}
 }
 
 type Measurements struct {
@@ -2229,6 +2229,7 @@ type Hardware struct {
 	Nested        Hardware_Nested        `protobuf:"varint,3,opt,name=nested,proto3,enum=mica.agent.v1.Hardware_Nested" json:"nested,omitempty"` // whether the guest sees svm or vmx
 	NetQueues     int32                  `protobuf:"varint,4,opt,name=net_queues,json=netQueues,proto3" json:"net_queues,omitempty"`             // pairs of queues of each interface
 	IoThreads     int32                  `protobuf:"varint,5,opt,name=io_threads,json=ioThreads,proto3" json:"io_threads,omitempty"`             // shared by all disks
+	CpuModel      *CPUModel              `protobuf:"bytes,850,opt,name=cpu_model,json=cpuModel,proto3" json:"cpu_model,omitempty"`               // missing: the host's own processor. Only for hosts with the feature "cpu-model"
 	Peripherals   *Peripherals           `protobuf:"bytes,810,opt,name=peripherals,proto3" json:"peripherals,omitempty"`                         // only for hosts with the feature "guest-peripherals"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2297,6 +2298,13 @@ func (x *Hardware) GetIoThreads() int32 {
 		return x.IoThreads
 	}
 	return 0
+}
+
+func (x *Hardware) GetCpuModel() *CPUModel {
+	if x != nil {
+		return x.CpuModel
+	}
+	return nil
 }
 
 func (x *Hardware) GetPeripherals() *Peripherals {
@@ -2444,6 +2452,144 @@ func (x *Peripherals) GetBootCd() bool {
 	return false
 }
 
+// CPUModel is a virtual CPU that is the same on every host that can run it.
+type CPUModel struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Vendor        string                 `protobuf:"bytes,1,opt,name=vendor,proto3" json:"vendor,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`         // one of Processor.models
+	Features      []string               `protobuf:"bytes,3,rep,name=features,proto3" json:"features,omitempty"` // in addition to those of the named model
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CPUModel) Reset() {
+	*x = CPUModel{}
+	mi := &file_agent_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CPUModel) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CPUModel) ProtoMessage() {}
+
+func (x *CPUModel) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CPUModel.ProtoReflect.Descriptor instead.
+func (*CPUModel) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *CPUModel) GetVendor() string {
+	if x != nil {
+		return x.Vendor
+	}
+	return ""
+}
+
+func (x *CPUModel) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *CPUModel) GetFeatures() []string {
+	if x != nil {
+		return x.Features
+	}
+	return nil
+}
+
+// Processor describes the virtual CPUs that a host can give to guests, in libvirt's names.
+type Processor struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Vendor          string                 `protobuf:"bytes,1,opt,name=vendor,proto3" json:"vendor,omitempty"`
+	Models          []string               `protobuf:"bytes,2,rep,name=models,proto3" json:"models,omitempty"`                                             // named 64-bit models, the best one first
+	Features        []string               `protobuf:"bytes,3,rep,name=features,proto3" json:"features,omitempty"`                                         // that a guest can keep through a migration, sorted, without nested_features
+	NestedFeatures  []string               `protobuf:"bytes,4,rep,name=nested_features,json=nestedFeatures,proto3" json:"nested_features,omitempty"`       // svm or vmx, and the features that depend on them, sorted
+	NestedByDefault bool                   `protobuf:"varint,5,opt,name=nested_by_default,json=nestedByDefault,proto3" json:"nested_by_default,omitempty"` // guests with Hardware.HOST_DEFAULT get nested virtualization
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *Processor) Reset() {
+	*x = Processor{}
+	mi := &file_agent_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Processor) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Processor) ProtoMessage() {}
+
+func (x *Processor) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Processor.ProtoReflect.Descriptor instead.
+func (*Processor) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Processor) GetVendor() string {
+	if x != nil {
+		return x.Vendor
+	}
+	return ""
+}
+
+func (x *Processor) GetModels() []string {
+	if x != nil {
+		return x.Models
+	}
+	return nil
+}
+
+func (x *Processor) GetFeatures() []string {
+	if x != nil {
+		return x.Features
+	}
+	return nil
+}
+
+func (x *Processor) GetNestedFeatures() []string {
+	if x != nil {
+		return x.NestedFeatures
+	}
+	return nil
+}
+
+func (x *Processor) GetNestedByDefault() bool {
+	if x != nil {
+		return x.NestedByDefault
+	}
+	return false
+}
+
 // Template is a guest that the host boots once, without a network, and saves. Fast launches continue from it.
 type Template struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2456,7 +2602,7 @@ type Template struct {
 
 func (x *Template) Reset() {
 	*x = Template{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2468,7 +2614,7 @@ func (x *Template) String() string {
 func (*Template) ProtoMessage() {}
 
 func (x *Template) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2481,7 +2627,7 @@ func (x *Template) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Template.ProtoReflect.Descriptor instead.
 func (*Template) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Template) GetId() string {
@@ -2516,7 +2662,7 @@ type TemplateStatus struct {
 
 func (x *TemplateStatus) Reset() {
 	*x = TemplateStatus{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2528,7 +2674,7 @@ func (x *TemplateStatus) String() string {
 func (*TemplateStatus) ProtoMessage() {}
 
 func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2541,7 +2687,7 @@ func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
 func (*TemplateStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TemplateStatus) GetId() string {
@@ -2572,7 +2718,7 @@ type Disk struct {
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2584,7 +2730,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2597,7 +2743,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -2647,7 +2793,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2659,7 +2805,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2672,7 +2818,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *From) GetHost() string {
@@ -2710,7 +2856,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2722,7 +2868,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2735,7 +2881,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -2794,7 +2940,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2806,7 +2952,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2819,7 +2965,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Interface) GetId() string {
@@ -2926,7 +3072,7 @@ type LAN struct {
 
 func (x *LAN) Reset() {
 	*x = LAN{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2938,7 +3084,7 @@ func (x *LAN) String() string {
 func (*LAN) ProtoMessage() {}
 
 func (x *LAN) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2951,7 +3097,7 @@ func (x *LAN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LAN.ProtoReflect.Descriptor instead.
 func (*LAN) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *LAN) GetId() string {
@@ -2994,7 +3140,7 @@ type LANStatus struct {
 
 func (x *LANStatus) Reset() {
 	*x = LANStatus{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3006,7 +3152,7 @@ func (x *LANStatus) String() string {
 func (*LANStatus) ProtoMessage() {}
 
 func (x *LANStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3019,7 +3165,7 @@ func (x *LANStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LANStatus.ProtoReflect.Descriptor instead.
 func (*LANStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *LANStatus) GetId() string {
@@ -3054,7 +3200,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3066,7 +3212,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3079,7 +3225,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -3111,7 +3257,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3123,7 +3269,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3136,7 +3282,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *NATGateway) GetId() string {
@@ -3195,7 +3341,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3207,7 +3353,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3220,7 +3366,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Balancer) GetArn() string {
@@ -3271,7 +3417,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3283,7 +3429,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3296,7 +3442,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -3364,7 +3510,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3376,7 +3522,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3389,7 +3535,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -3600,7 +3746,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3612,7 +3758,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3625,7 +3771,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -3674,7 +3820,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3686,7 +3832,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3699,7 +3845,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -3825,7 +3971,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3837,7 +3983,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3850,7 +3996,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -3910,7 +4056,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3922,7 +4068,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3935,7 +4081,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Volume) GetId() string {
@@ -4089,7 +4235,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4101,7 +4247,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4114,7 +4260,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -4141,7 +4287,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4153,7 +4299,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4166,7 +4312,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -4188,7 +4334,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4200,7 +4346,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4213,7 +4359,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -4258,7 +4404,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4270,7 +4416,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4283,7 +4429,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Snapshot) GetId() string {
@@ -4387,7 +4533,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4399,7 +4545,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4412,7 +4558,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Import) GetUrl() string {
@@ -4528,7 +4674,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4540,7 +4686,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4553,7 +4699,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -4614,7 +4760,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4626,7 +4772,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4639,7 +4785,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Export) GetId() string {
@@ -4703,7 +4849,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4715,7 +4861,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4728,7 +4874,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -4766,7 +4912,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4778,7 +4924,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4791,7 +4937,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Line) GetId() string {
@@ -4842,7 +4988,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4854,7 +5000,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4867,7 +5013,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *VPC) GetId() string {
@@ -4964,7 +5110,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4976,7 +5122,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4989,7 +5135,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *ACL) GetId() string {
@@ -5020,7 +5166,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5032,7 +5178,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5045,7 +5191,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -5102,7 +5248,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5114,7 +5260,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5127,7 +5273,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Peering) GetId() string {
@@ -5168,7 +5314,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5180,7 +5326,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5193,7 +5339,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PrefixList) GetId() string {
@@ -5227,7 +5373,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5239,7 +5385,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5252,7 +5398,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Name) GetHost() string {
@@ -5315,7 +5461,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5327,7 +5473,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5340,7 +5486,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *FlowLog) GetId() string {
@@ -5413,7 +5559,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5425,7 +5571,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5438,7 +5584,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5491,7 +5637,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5503,7 +5649,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5516,7 +5662,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Subnet) GetId() string {
@@ -5578,7 +5724,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5590,7 +5736,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5603,7 +5749,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Route) GetDestination() string {
@@ -5632,7 +5778,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5644,7 +5790,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5657,7 +5803,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -5683,7 +5829,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5695,7 +5841,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5708,7 +5854,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Remote) GetId() string {
@@ -5780,7 +5926,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5792,7 +5938,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5805,7 +5951,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Group) GetId() string {
@@ -5859,7 +6005,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5871,7 +6017,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5884,7 +6030,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Neighbour) GetId() string {
@@ -5938,7 +6084,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5950,7 +6096,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5963,7 +6109,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Rule) GetId() string {
@@ -6039,7 +6185,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6051,7 +6197,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6064,7 +6210,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -6133,7 +6279,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6145,7 +6291,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6158,7 +6304,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -6181,7 +6327,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6193,7 +6339,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6206,7 +6352,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -6248,6 +6394,7 @@ type HostStatus struct {
 	Unready         string        `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
 	Machines        []string      `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
 	Cpu             string        `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
+	Processor       *Processor    `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`                                    // missing: not known
 	Firmware        []string      `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
 	Lans            []*LANStatus  `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`                                              // of all assigned LANs, by id
 	Repository      string        `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
@@ -6259,7 +6406,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6271,7 +6418,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6284,7 +6431,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -6327,6 +6474,13 @@ func (x *HostStatus) GetCpu() string {
 		return x.Cpu
 	}
 	return ""
+}
+
+func (x *HostStatus) GetProcessor() *Processor {
+	if x != nil {
+		return x.Processor
+	}
+	return nil
 }
 
 func (x *HostStatus) GetFirmware() []string {
@@ -6398,7 +6552,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6410,7 +6564,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6423,7 +6577,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -6558,7 +6712,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6570,7 +6724,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6583,7 +6737,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -6619,7 +6773,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6631,7 +6785,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6644,7 +6798,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *NATStatus) GetId() string {
@@ -6688,7 +6842,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6700,7 +6854,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6713,7 +6867,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -6839,7 +6993,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6851,7 +7005,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6864,7 +7018,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -6892,7 +7046,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6904,7 +7058,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6917,7 +7071,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Step) GetName() string {
@@ -6957,7 +7111,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6969,7 +7123,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6982,7 +7136,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -7065,7 +7219,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7077,7 +7231,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7090,7 +7244,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -7222,6 +7376,7 @@ type Command struct {
 	//	*Command_OpenTunnel
 	//	*Command_Screenshot
 	//	*Command_Diagnose
+	//	*Command_ReadLoad
 	//	*Command_UseRepository
 	//	*Command_RepositoryCall
 	//	*Command_SetAside
@@ -7232,7 +7387,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7244,7 +7399,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7257,7 +7412,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Command) GetId() uint64 {
@@ -7436,6 +7591,15 @@ func (x *Command) GetDiagnose() *Diagnose {
 	return nil
 }
 
+func (x *Command) GetReadLoad() *ReadLoad {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_ReadLoad); ok {
+			return x.ReadLoad
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetUseRepository() *UseRepository {
 	if x != nil {
 		if x, ok := x.Kind.(*Command_UseRepository); ok {
@@ -7539,6 +7703,10 @@ type Command_Diagnose struct {
 	Diagnose *Diagnose `protobuf:"bytes,501,opt,name=diagnose,proto3,oneof"`
 }
 
+type Command_ReadLoad struct {
+	ReadLoad *ReadLoad `protobuf:"bytes,850,opt,name=read_load,json=readLoad,proto3,oneof"`
+}
+
 type Command_UseRepository struct {
 	UseRepository *UseRepository `protobuf:"bytes,700,opt,name=use_repository,json=useRepository,proto3,oneof"`
 }
@@ -7587,6 +7755,8 @@ func (*Command_Screenshot) isCommand_Kind() {}
 
 func (*Command_Diagnose) isCommand_Kind() {}
 
+func (*Command_ReadLoad) isCommand_Kind() {}
+
 func (*Command_UseRepository) isCommand_Kind() {}
 
 func (*Command_RepositoryCall) isCommand_Kind() {}
@@ -7603,7 +7773,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7615,7 +7785,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7628,7 +7798,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -7647,7 +7817,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7659,7 +7829,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7672,7 +7842,122 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
+}
+
+// ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
+// hosts with the feature "load".
+type ReadLoad struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	PeriodMs      int64                  `protobuf:"varint,1,opt,name=period_ms,json=periodMs,proto3" json:"period_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadLoad) Reset() {
+	*x = ReadLoad{}
+	mi := &file_agent_proto_msgTypes[78]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadLoad) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadLoad) ProtoMessage() {}
+
+func (x *ReadLoad) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[78]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
+func (*ReadLoad) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{78}
+}
+
+func (x *ReadLoad) GetPeriodMs() int64 {
+	if x != nil {
+		return x.PeriodMs
+	}
+	return 0
+}
+
+// HostLoad is the measured load of a host, whatever causes it, and the share of each guest.
+type HostLoad struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cpus          int32                  `protobuf:"varint,1,opt,name=cpus,proto3" json:"cpus,omitempty"`
+	MemoryMib     int64                  `protobuf:"varint,2,opt,name=memory_mib,json=memoryMib,proto3" json:"memory_mib,omitempty"`
+	Samples       []*HostLoad_Sample     `protobuf:"bytes,3,rep,name=samples,proto3" json:"samples,omitempty"` // oldest first, without gaps; they cover less than the period if the agent started later
+	Guests        []*HostLoad_Guest      `protobuf:"bytes,4,rep,name=guests,proto3" json:"guests,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HostLoad) Reset() {
+	*x = HostLoad{}
+	mi := &file_agent_proto_msgTypes[79]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HostLoad) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HostLoad) ProtoMessage() {}
+
+func (x *HostLoad) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[79]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
+func (*HostLoad) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{79}
+}
+
+func (x *HostLoad) GetCpus() int32 {
+	if x != nil {
+		return x.Cpus
+	}
+	return 0
+}
+
+func (x *HostLoad) GetMemoryMib() int64 {
+	if x != nil {
+		return x.MemoryMib
+	}
+	return 0
+}
+
+func (x *HostLoad) GetSamples() []*HostLoad_Sample {
+	if x != nil {
+		return x.Samples
+	}
+	return nil
+}
+
+func (x *HostLoad) GetGuests() []*HostLoad_Guest {
+	if x != nil {
+		return x.Guests
+	}
+	return nil
 }
 
 // ReadVariables asks for the variables of a guest's firmware. The reply's data has them in EC2's form.
@@ -7685,7 +7970,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7697,7 +7982,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7710,7 +7995,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -7738,7 +8023,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7750,7 +8035,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7763,7 +8048,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -7818,7 +8103,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7830,7 +8115,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7843,7 +8128,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -7883,7 +8168,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7895,7 +8180,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7908,7 +8193,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -8080,7 +8365,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8092,7 +8377,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8105,7 +8390,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -8175,7 +8460,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8187,7 +8472,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8200,7 +8485,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -8221,7 +8506,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8233,7 +8518,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8246,7 +8531,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -8269,7 +8554,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8281,7 +8566,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8294,7 +8579,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *KeepState) GetName() string {
@@ -8339,7 +8624,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8351,7 +8636,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8364,7 +8649,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -8411,7 +8696,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8423,7 +8708,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8436,7 +8721,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -8492,7 +8777,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8504,7 +8789,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8517,7 +8802,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -8553,7 +8838,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8565,7 +8850,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8578,7 +8863,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -8615,7 +8900,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8627,7 +8912,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8640,7 +8925,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -8682,7 +8967,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8694,7 +8979,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8707,7 +8992,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -8734,7 +9019,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8746,7 +9031,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8759,7 +9044,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -8786,7 +9071,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8798,7 +9083,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8811,7 +9096,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -8839,7 +9124,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8851,7 +9136,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8864,7 +9149,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -8894,7 +9179,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8906,7 +9191,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8919,7 +9204,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -8959,7 +9244,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8971,7 +9256,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8984,7 +9269,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -9011,7 +9296,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9023,7 +9308,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9036,7 +9321,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -9110,7 +9395,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9122,7 +9407,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9135,7 +9420,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -9193,7 +9478,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9205,7 +9490,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9218,7 +9503,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -9260,7 +9545,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9272,7 +9557,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9285,7 +9570,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Watch) GetName() string {
@@ -9348,7 +9633,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9360,7 +9645,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9373,7 +9658,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *EndWatch) GetName() string {
@@ -9406,7 +9691,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9418,7 +9703,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9431,7 +9716,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -9496,7 +9781,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9508,7 +9793,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9521,7 +9806,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Sighting) GetLink() string {
@@ -9564,7 +9849,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9576,7 +9861,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9589,7 +9874,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -9633,7 +9918,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9645,7 +9930,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9658,7 +9943,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -9710,7 +9995,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9722,7 +10007,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9735,7 +10020,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -9774,7 +10059,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9786,7 +10071,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9799,7 +10084,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 type TrustReply struct {
@@ -9811,7 +10096,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9823,7 +10108,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9836,7 +10121,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -9857,7 +10142,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9869,7 +10154,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9882,7 +10167,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -9914,7 +10199,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9926,7 +10211,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9939,7 +10224,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -9995,7 +10280,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10007,7 +10292,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10020,7 +10305,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -10050,7 +10335,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10062,7 +10347,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10075,7 +10360,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -10109,7 +10394,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10121,7 +10406,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10170,7 +10455,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10182,7 +10467,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10195,7 +10480,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 2}
+	return file_agent_proto_rawDescGZIP(), []int{32, 2}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -10292,7 +10577,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10304,7 +10589,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10317,7 +10602,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 3}
+	return file_agent_proto_rawDescGZIP(), []int{32, 3}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -10393,7 +10678,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10405,7 +10690,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10418,7 +10703,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 4}
+	return file_agent_proto_rawDescGZIP(), []int{32, 4}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -10447,7 +10732,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10459,7 +10744,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10472,7 +10757,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 5}
+	return file_agent_proto_rawDescGZIP(), []int{32, 5}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -10513,7 +10798,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10525,7 +10810,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10538,7 +10823,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 6}
+	return file_agent_proto_rawDescGZIP(), []int{32, 6}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -10569,7 +10854,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10581,7 +10866,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10594,7 +10879,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 7}
+	return file_agent_proto_rawDescGZIP(), []int{32, 7}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -10655,7 +10940,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10667,7 +10952,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10680,7 +10965,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 8}
+	return file_agent_proto_rawDescGZIP(), []int{32, 8}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -10752,7 +11037,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10764,7 +11049,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10777,7 +11062,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 9}
+	return file_agent_proto_rawDescGZIP(), []int{32, 9}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -10826,7 +11111,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10838,7 +11123,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10851,7 +11136,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31, 1}
+	return file_agent_proto_rawDescGZIP(), []int{33, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -10875,6 +11160,135 @@ func (x *NodeStatus_Health) GetText() string {
 	return ""
 }
 
+type HostLoad_Sample struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	LengthMs      int64                  `protobuf:"varint,1,opt,name=length_ms,json=lengthMs,proto3" json:"length_ms,omitempty"`
+	CpuPercent    float64                `protobuf:"fixed64,2,opt,name=cpu_percent,json=cpuPercent,proto3" json:"cpu_percent,omitempty"`          // of all processors, averaged over the sample
+	MemoryPercent float64                `protobuf:"fixed64,3,opt,name=memory_percent,json=memoryPercent,proto3" json:"memory_percent,omitempty"` // that is not available, at the end of the sample
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HostLoad_Sample) Reset() {
+	*x = HostLoad_Sample{}
+	mi := &file_agent_proto_msgTypes[133]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HostLoad_Sample) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HostLoad_Sample) ProtoMessage() {}
+
+func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[133]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
+func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+}
+
+func (x *HostLoad_Sample) GetLengthMs() int64 {
+	if x != nil {
+		return x.LengthMs
+	}
+	return 0
+}
+
+func (x *HostLoad_Sample) GetCpuPercent() float64 {
+	if x != nil {
+		return x.CpuPercent
+	}
+	return 0
+}
+
+func (x *HostLoad_Sample) GetMemoryPercent() float64 {
+	if x != nil {
+		return x.MemoryPercent
+	}
+	return 0
+}
+
+// Guest has averages over the last few minutes.
+type HostLoad_Guest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	InstanceId    string                 `protobuf:"bytes,1,opt,name=instance_id,json=instanceId,proto3" json:"instance_id,omitempty"`
+	Cpus          float64                `protobuf:"fixed64,2,opt,name=cpus,proto3" json:"cpus,omitempty"`                                  // processors that it keeps busy
+	WaitingCpus   float64                `protobuf:"fixed64,3,opt,name=waiting_cpus,json=waitingCpus,proto3" json:"waiting_cpus,omitempty"` // processors that its threads wait for
+	MemoryMib     int64                  `protobuf:"varint,4,opt,name=memory_mib,json=memoryMib,proto3" json:"memory_mib,omitempty"`        // resident on the host
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HostLoad_Guest) Reset() {
+	*x = HostLoad_Guest{}
+	mi := &file_agent_proto_msgTypes[134]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HostLoad_Guest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HostLoad_Guest) ProtoMessage() {}
+
+func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[134]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
+func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{79, 1}
+}
+
+func (x *HostLoad_Guest) GetInstanceId() string {
+	if x != nil {
+		return x.InstanceId
+	}
+	return ""
+}
+
+func (x *HostLoad_Guest) GetCpus() float64 {
+	if x != nil {
+		return x.Cpus
+	}
+	return 0
+}
+
+func (x *HostLoad_Guest) GetWaitingCpus() float64 {
+	if x != nil {
+		return x.WaitingCpus
+	}
+	return 0
+}
+
+func (x *HostLoad_Guest) GetMemoryMib() int64 {
+	if x != nil {
+		return x.MemoryMib
+	}
+	return 0
+}
+
 // Inspect returns the id, the owner and the names of the saved states.
 type RepositoryCall_Inspect struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10886,7 +11300,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10898,7 +11312,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10911,7 +11325,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -10938,7 +11352,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10950,7 +11364,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10963,7 +11377,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 1}
+	return file_agent_proto_rawDescGZIP(), []int{83, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -10983,7 +11397,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10995,7 +11409,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11008,7 +11422,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 2}
+	return file_agent_proto_rawDescGZIP(), []int{83, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -11035,7 +11449,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11047,7 +11461,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11060,7 +11474,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 3}
+	return file_agent_proto_rawDescGZIP(), []int{83, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -11091,7 +11505,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11103,7 +11517,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11116,7 +11530,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 4}
+	return file_agent_proto_rawDescGZIP(), []int{83, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -11167,7 +11581,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11179,7 +11593,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11192,7 +11606,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 5}
+	return file_agent_proto_rawDescGZIP(), []int{83, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -11236,7 +11650,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11248,7 +11662,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11261,7 +11675,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 6}
+	return file_agent_proto_rawDescGZIP(), []int{83, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -11468,7 +11882,7 @@ const file_agent_proto_rawDesc = "" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
 	"WANT_ENDED\x10\x01\x12\x12\n" +
-	"\x0eWANT_DESTROYED\x10\x02\"\xa6\x02\n" +
+	"\x0eWANT_DESTROYED\x10\x02\"\xdd\x02\n" +
 	"\bHardware\x12\x14\n" +
 	"\x05cores\x18\x01 \x01(\x05R\x05cores\x12\x18\n" +
 	"\athreads\x18\x02 \x01(\x05R\athreads\x126\n" +
@@ -11476,7 +11890,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"net_queues\x18\x04 \x01(\x05R\tnetQueues\x12\x1d\n" +
 	"\n" +
-	"io_threads\x18\x05 \x01(\x05R\tioThreads\x12=\n" +
+	"io_threads\x18\x05 \x01(\x05R\tioThreads\x125\n" +
+	"\tcpu_model\x18\xd2\x06 \x01(\v2\x17.mica.agent.v1.CPUModelR\bcpuModel\x12=\n" +
 	"\vperipherals\x18\xaa\x06 \x01(\v2\x1a.mica.agent.v1.PeripheralsR\vperipherals\"5\n" +
 	"\x06Nested\x12\x10\n" +
 	"\fHOST_DEFAULT\x10\x00\x12\v\n" +
@@ -11493,7 +11908,17 @@ const file_agent_proto_rawDesc = "" +
 	"compatible\x18\x02 \x01(\bR\n" +
 	"compatible\x12\x1b\n" +
 	"\tcd_drives\x18\x03 \x01(\bR\bcdDrives\x12\x17\n" +
-	"\aboot_cd\x18\x04 \x01(\bR\x06bootCd\"p\n" +
+	"\aboot_cd\x18\x04 \x01(\bR\x06bootCd\"R\n" +
+	"\bCPUModel\x12\x16\n" +
+	"\x06vendor\x18\x01 \x01(\tR\x06vendor\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
+	"\bfeatures\x18\x03 \x03(\tR\bfeatures\"\xac\x01\n" +
+	"\tProcessor\x12\x16\n" +
+	"\x06vendor\x18\x01 \x01(\tR\x06vendor\x12\x16\n" +
+	"\x06models\x18\x02 \x03(\tR\x06models\x12\x1a\n" +
+	"\bfeatures\x18\x03 \x03(\tR\bfeatures\x12'\n" +
+	"\x0fnested_features\x18\x04 \x03(\tR\x0enestedFeatures\x12*\n" +
+	"\x11nested_by_default\x18\x05 \x01(\bR\x0fnestedByDefault\"p\n" +
 	"\bTemplate\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
 	"\x05guest\x18\x02 \x01(\v2\x13.mica.agent.v1.BootR\x05guest\x12)\n" +
@@ -11940,7 +12365,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xf7\x02\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xb0\x03\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -11949,7 +12374,8 @@ const file_agent_proto_rawDesc = "" +
 	"growth_mib\x18\x03 \x01(\x03R\tgrowthMib\x12\x18\n" +
 	"\aunready\x18\x04 \x01(\tR\aunready\x12\x1a\n" +
 	"\bmachines\x18\x05 \x03(\tR\bmachines\x12\x10\n" +
-	"\x03cpu\x18\x06 \x01(\tR\x03cpu\x12\x1a\n" +
+	"\x03cpu\x18\x06 \x01(\tR\x03cpu\x127\n" +
+	"\tprocessor\x18\xd2\x06 \x01(\v2\x18.mica.agent.v1.ProcessorR\tprocessor\x12\x1a\n" +
 	"\bfirmware\x18d \x03(\tR\bfirmware\x12-\n" +
 	"\x04lans\x18\xa0\x06 \x03(\v2\x18.mica.agent.v1.LANStatusR\x04lans\x12\x1f\n" +
 	"\n" +
@@ -12055,7 +12481,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xb6\n" +
+	"\x04GONE\x10\x03\"\xef\n" +
 	"\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
@@ -12082,7 +12508,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"screenshot\x18\xf4\x03 \x01(\v2\x19.mica.agent.v1.ScreenshotH\x00R\n" +
 	"screenshot\x126\n" +
-	"\bdiagnose\x18\xf5\x03 \x01(\v2\x17.mica.agent.v1.DiagnoseH\x00R\bdiagnose\x12F\n" +
+	"\bdiagnose\x18\xf5\x03 \x01(\v2\x17.mica.agent.v1.DiagnoseH\x00R\bdiagnose\x127\n" +
+	"\tread_load\x18\xd2\x06 \x01(\v2\x17.mica.agent.v1.ReadLoadH\x00R\breadLoad\x12F\n" +
 	"\x0euse_repository\x18\xbc\x05 \x01(\v2\x1c.mica.agent.v1.UseRepositoryH\x00R\ruseRepository\x12I\n" +
 	"\x0frepository_call\x18\xbd\x05 \x01(\v2\x1d.mica.agent.v1.RepositoryCallH\x00R\x0erepositoryCall\x127\n" +
 	"\tset_aside\x18\xbe\x05 \x01(\v2\x17.mica.agent.v1.SetAsideH\x00R\bsetAsideB\x06\n" +
@@ -12092,7 +12519,27 @@ const file_agent_proto_rawDesc = "" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\"\n" +
 	"\n" +
-	"\bDiagnose\"1\n" +
+	"\bDiagnose\"'\n" +
+	"\bReadLoad\x12\x1b\n" +
+	"\tperiod_ms\x18\x01 \x01(\x03R\bperiodMs\"\x9d\x03\n" +
+	"\bHostLoad\x12\x12\n" +
+	"\x04cpus\x18\x01 \x01(\x05R\x04cpus\x12\x1d\n" +
+	"\n" +
+	"memory_mib\x18\x02 \x01(\x03R\tmemoryMib\x128\n" +
+	"\asamples\x18\x03 \x03(\v2\x1e.mica.agent.v1.HostLoad.SampleR\asamples\x125\n" +
+	"\x06guests\x18\x04 \x03(\v2\x1d.mica.agent.v1.HostLoad.GuestR\x06guests\x1am\n" +
+	"\x06Sample\x12\x1b\n" +
+	"\tlength_ms\x18\x01 \x01(\x03R\blengthMs\x12\x1f\n" +
+	"\vcpu_percent\x18\x02 \x01(\x01R\n" +
+	"cpuPercent\x12%\n" +
+	"\x0ememory_percent\x18\x03 \x01(\x01R\rmemoryPercent\x1a~\n" +
+	"\x05Guest\x12\x1f\n" +
+	"\vinstance_id\x18\x01 \x01(\tR\n" +
+	"instanceId\x12\x12\n" +
+	"\x04cpus\x18\x02 \x01(\x01R\x04cpus\x12!\n" +
+	"\fwaiting_cpus\x18\x03 \x01(\x01R\vwaitingCpus\x12\x1d\n" +
+	"\n" +
+	"memory_mib\x18\x04 \x01(\x03R\tmemoryMib\"1\n" +
 	"\rReadVariables\x12 \n" +
 	"\vinstance_id\x18\xae\x03 \x01(\tR\n" +
 	"instanceId\"\xa5\x01\n" +
@@ -12343,7 +12790,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 139)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 145)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -12372,290 +12819,301 @@ var file_agent_proto_goTypes = []any{
 	(*Hardware)(nil),                  // 24: mica.agent.v1.Hardware
 	(*Pinning)(nil),                   // 25: mica.agent.v1.Pinning
 	(*Peripherals)(nil),               // 26: mica.agent.v1.Peripherals
-	(*Template)(nil),                  // 27: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 28: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 29: mica.agent.v1.Disk
-	(*From)(nil),                      // 30: mica.agent.v1.From
-	(*To)(nil),                        // 31: mica.agent.v1.To
-	(*Interface)(nil),                 // 32: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 33: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 34: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 35: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 36: mica.agent.v1.NATGateway
-	(*Balancer)(nil),                  // 37: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 38: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 39: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 40: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 41: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 42: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 43: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 44: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 45: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 46: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 47: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 48: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 49: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 50: mica.agent.v1.Export
-	(*Upload)(nil),                    // 51: mica.agent.v1.Upload
-	(*Line)(nil),                      // 52: mica.agent.v1.Line
-	(*VPC)(nil),                       // 53: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 54: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 55: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 56: mica.agent.v1.Peering
-	(*PrefixList)(nil),                // 57: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 58: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 59: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),               // 60: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 61: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 62: mica.agent.v1.Route
-	(*Members)(nil),                   // 63: mica.agent.v1.Members
-	(*Remote)(nil),                    // 64: mica.agent.v1.Remote
-	(*Group)(nil),                     // 65: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 66: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 67: mica.agent.v1.Rule
-	(*Report)(nil),                    // 68: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 69: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 70: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 71: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 72: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 73: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 74: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 75: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 76: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 77: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 78: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 79: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 80: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 81: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 82: mica.agent.v1.Diagnose
-	(*ReadVariables)(nil),             // 83: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 84: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 85: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 86: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 87: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 88: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 89: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 90: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 91: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 92: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 93: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 94: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 95: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 96: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 97: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 98: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 99: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 100: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 101: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 102: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 103: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 104: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 105: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 106: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 107: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 108: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 109: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 110: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 111: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 112: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 113: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 114: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 115: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 116: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 117: mica.agent.v1.ConnectKeysReply
-	nil,                               // 118: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 119: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 120: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 121: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 122: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 123: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 124: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 125: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 126: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 127: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 128: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 129: mica.agent.v1.Balancer.Target
-	nil,                               // 130: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 131: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 132: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 133: mica.agent.v1.NodeStatus.Health
-	nil,                               // 134: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 135: mica.agent.v1.Metadata.NoticesEntry
-	nil,                               // 136: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 137: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 138: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 139: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 140: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 141: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 142: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 143: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 144: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 145: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*CPUModel)(nil),                  // 27: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 28: mica.agent.v1.Processor
+	(*Template)(nil),                  // 29: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 30: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 31: mica.agent.v1.Disk
+	(*From)(nil),                      // 32: mica.agent.v1.From
+	(*To)(nil),                        // 33: mica.agent.v1.To
+	(*Interface)(nil),                 // 34: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 35: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 36: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 37: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 38: mica.agent.v1.NATGateway
+	(*Balancer)(nil),                  // 39: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 40: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 41: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 42: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 43: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 44: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 45: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 46: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 47: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 48: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 49: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 50: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 51: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 52: mica.agent.v1.Export
+	(*Upload)(nil),                    // 53: mica.agent.v1.Upload
+	(*Line)(nil),                      // 54: mica.agent.v1.Line
+	(*VPC)(nil),                       // 55: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 56: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 57: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 58: mica.agent.v1.Peering
+	(*PrefixList)(nil),                // 59: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 60: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 61: mica.agent.v1.FlowLog
+	(*DHCPOptions)(nil),               // 62: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 63: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 64: mica.agent.v1.Route
+	(*Members)(nil),                   // 65: mica.agent.v1.Members
+	(*Remote)(nil),                    // 66: mica.agent.v1.Remote
+	(*Group)(nil),                     // 67: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 68: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 69: mica.agent.v1.Rule
+	(*Report)(nil),                    // 70: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 71: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 72: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 73: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 74: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 75: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 76: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 77: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 78: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 79: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 80: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 81: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 82: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 83: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 84: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 85: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 86: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 87: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 88: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 89: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 90: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 91: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 92: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 93: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 94: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 95: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 96: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 97: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 98: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 99: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 100: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 101: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 102: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 103: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 104: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 105: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 106: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 107: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 108: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 109: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 110: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 111: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 112: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 113: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 114: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 115: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 116: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 117: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 118: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 119: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 120: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 121: mica.agent.v1.ConnectKeysReply
+	nil,                               // 122: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 123: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 124: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 125: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 126: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 127: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 128: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 129: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 130: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 131: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 132: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 133: mica.agent.v1.Balancer.Target
+	nil,                               // 134: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 135: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 136: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 137: mica.agent.v1.NodeStatus.Health
+	nil,                               // 138: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 139: mica.agent.v1.Metadata.NoticesEntry
+	(*HostLoad_Sample)(nil),           // 140: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 141: mica.agent.v1.HostLoad.Guest
+	nil,                               // 142: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 143: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 144: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 145: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 146: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 147: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 148: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 149: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 150: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 151: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	118, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	122, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	68,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	109, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	70,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	113, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	80,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	82,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	119, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	123, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	43,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	53,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	65,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	64,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	36,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	59,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	57,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	63,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	33,  // 28: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	66,  // 29: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	47,  // 30: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	52,  // 31: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	50,  // 32: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	27,  // 33: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	45,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	55,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	67,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	66,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	38,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	61,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	59,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	65,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	35,  // 28: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	68,  // 29: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	49,  // 30: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	54,  // 31: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	52,  // 32: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	29,  // 33: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 34: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	25,  // 35: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	32,  // 36: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	39,  // 37: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	30,  // 38: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	31,  // 39: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	29,  // 40: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	73,  // 41: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	34,  // 36: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	41,  // 37: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	32,  // 38: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	33,  // 39: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	31,  // 40: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	75,  // 41: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	24,  // 42: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 43: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	26,  // 44: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	23,  // 45: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	43,  // 46: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 47: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	35,  // 48: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 49: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	33,  // 50: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	32,  // 51: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	37,  // 52: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	120, // 53: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	122, // 54: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	127, // 55: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	121, // 56: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	132, // 57: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	134, // 58: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	41,  // 59: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	40,  // 60: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	135, // 61: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	42,  // 62: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	46,  // 63: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	46,  // 64: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	51,  // 65: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	48,  // 66: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	61,  // 67: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	58,  // 68: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	54,  // 69: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	56,  // 70: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	60,  // 71: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	55,  // 72: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	62,  // 73: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	67,  // 74: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	58,  // 75: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	75,  // 76: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	78,  // 77: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	74,  // 78: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	38,  // 79: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	79,  // 80: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	28,  // 81: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	69,  // 82: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	71,  // 83: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	70,  // 84: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	23,  // 85: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	43,  // 86: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	43,  // 87: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	34,  // 88: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	72,  // 89: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	3,   // 90: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	77,  // 91: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	76,  // 92: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 93: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 94: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 95: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	49,  // 96: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	97,  // 97: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	98,  // 98: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	101, // 99: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	102, // 100: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	105, // 101: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	106, // 102: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	96,  // 103: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	92,  // 104: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	94,  // 105: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	95,  // 106: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	89,  // 107: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	90,  // 108: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	91,  // 109: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	99,  // 110: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	83,  // 111: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	100, // 112: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	81,  // 113: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	82,  // 114: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	84,  // 115: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	86,  // 116: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	88,  // 117: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	136, // 118: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	137, // 119: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	138, // 120: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	139, // 121: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	140, // 122: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	141, // 123: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	142, // 124: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	143, // 125: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	104, // 126: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	108, // 127: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	104, // 128: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	111, // 129: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	144, // 130: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	145, // 131: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	123, // 132: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	130, // 133: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	125, // 134: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	126, // 135: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	124, // 136: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	124, // 137: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	131, // 138: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	128, // 139: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	129, // 140: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	133, // 141: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 142: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	110, // 143: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	114, // 144: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	110, // 145: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	112, // 146: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	44,  // 147: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	116, // 148: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 149: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 150: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	110, // 151: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	115, // 152: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	110, // 153: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	113, // 154: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	45,  // 155: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	117, // 156: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 157: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	150, // [150:158] is the sub-list for method output_type
-	142, // [142:150] is the sub-list for method input_type
-	142, // [142:142] is the sub-list for extension type_name
-	142, // [142:142] is the sub-list for extension extendee
-	0,   // [0:142] is the sub-list for field type_name
+	27,  // 44: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	26,  // 45: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	23,  // 46: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	45,  // 47: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 48: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	37,  // 49: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 50: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	35,  // 51: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	34,  // 52: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	39,  // 53: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	124, // 54: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	126, // 55: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	131, // 56: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	125, // 57: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	136, // 58: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	138, // 59: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	43,  // 60: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	42,  // 61: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	139, // 62: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	44,  // 63: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	48,  // 64: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	48,  // 65: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	53,  // 66: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	50,  // 67: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	63,  // 68: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	60,  // 69: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	56,  // 70: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	58,  // 71: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	62,  // 72: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	57,  // 73: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	64,  // 74: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	69,  // 75: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	60,  // 76: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	77,  // 77: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	80,  // 78: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	76,  // 79: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	40,  // 80: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	81,  // 81: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	30,  // 82: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	71,  // 83: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	73,  // 84: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	72,  // 85: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	23,  // 86: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	45,  // 87: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	45,  // 88: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	28,  // 89: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	36,  // 90: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	74,  // 91: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	3,   // 92: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	79,  // 93: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	78,  // 94: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 95: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 96: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 97: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	51,  // 98: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	101, // 99: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	102, // 100: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	105, // 101: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	106, // 102: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	109, // 103: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	110, // 104: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	100, // 105: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	96,  // 106: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	98,  // 107: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	99,  // 108: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	93,  // 109: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	94,  // 110: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	95,  // 111: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	103, // 112: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	87,  // 113: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	104, // 114: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	83,  // 115: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	84,  // 116: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	85,  // 117: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	88,  // 118: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	90,  // 119: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	92,  // 120: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	140, // 121: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	141, // 122: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	142, // 123: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	143, // 124: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	144, // 125: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	145, // 126: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	146, // 127: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	147, // 128: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	148, // 129: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	149, // 130: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	108, // 131: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	112, // 132: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	108, // 133: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	115, // 134: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	150, // 135: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	151, // 136: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	127, // 137: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	134, // 138: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	129, // 139: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	130, // 140: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	128, // 141: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	128, // 142: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	135, // 143: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	132, // 144: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	133, // 145: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	137, // 146: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	10,  // 147: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	114, // 148: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	118, // 149: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	114, // 150: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	116, // 151: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	46,  // 152: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	120, // 153: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 154: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 155: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	114, // 156: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	119, // 157: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	114, // 158: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	117, // 159: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	47,  // 160: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	121, // 161: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 162: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	155, // [155:163] is the sub-list for method output_type
+	147, // [147:155] is the sub-list for method input_type
+	147, // [147:147] is the sub-list for extension type_name
+	147, // [147:147] is the sub-list for extension extendee
+	0,   // [0:147] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -12694,7 +13152,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[73].OneofWrappers = []any{
+	file_agent_proto_msgTypes[75].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -12713,11 +13171,12 @@ func file_agent_proto_init() {
 		(*Command_OpenTunnel)(nil),
 		(*Command_Screenshot)(nil),
 		(*Command_Diagnose)(nil),
+		(*Command_ReadLoad)(nil),
 		(*Command_UseRepository)(nil),
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[79].OneofWrappers = []any{
+	file_agent_proto_msgTypes[83].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -12733,7 +13192,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   139,
+			NumMessages:   145,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,14 +1,21 @@
 package scheduler
 
+import "github.com/micacloud/mica/controlplane/state/model"
+
 // Processor is what a guest's saved memory depends on: a guest cannot continue on other hardware than it has detected.
 // An empty field matches every host.
 type Processor struct {
 	Accel string // kvm, tcg or sim
 	Model string // as Host.CPU
+	// Common is set instead of Model for a guest that has a CPU model and not its host's own processor.
+	Common model.CPUModel
 }
 
 // matches reports whether a host has the processor. A host that has not reported its model checks the model itself.
 func (p Processor) matches(h *Host) bool {
+	if p.Common.Name != "" && (h.Processor == nil || h.Processor.Lacks(p.Common) != "") {
+		return false
+	}
 	return (p.Accel == "" || p.Accel == h.Accel) && (p.Model == "" || h.CPU == "" || p.Model == h.CPU)
 }
 

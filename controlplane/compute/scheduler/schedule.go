@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // Host is what the scheduler knows of one host.
@@ -22,6 +24,8 @@ type Host struct {
 	Trust  Trust
 	// Unready says that the host itself knows why no boot can begin there.
 	Unready bool
+	// Processor says which CPU models the host can run; nil is none.
+	Processor *model.Processor
 	// Firmware is what guests can have there beside a BIOS.
 	Firmware []string
 	// Features are what else guests can have there that hosts of older releases lack.

@@ -15,6 +15,10 @@ const (
 	FeaturePeripherals = "guest-peripherals"
 	// FeatureDedicatedCores: the host has set cores aside, and guests get their Boot's Pinning.
 	FeatureDedicatedCores = "dedicated-cores"
+	// FeatureCPUModel: the agent reports its Processor, and guests get the CPUModel of their Boot's Hardware.
+	FeatureCPUModel = "cpu-model"
+	// FeatureLoad: the agent answers ReadLoad.
+	FeatureLoad = "load"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
 	FeatureBackups = "backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.

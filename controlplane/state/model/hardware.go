@@ -29,6 +29,8 @@ type Hardware struct {
 	NetQueues      int    // pairs of receive and transmit queues, for each network interface
 	IOThreads      int    // shared by all disks
 
+	CPUModel CPUModel `since:"10"` // needs FeatureCPUModel
+
 	Peripherals Peripherals `since:"10"`
 }
 

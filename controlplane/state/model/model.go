@@ -186,6 +186,12 @@ type Host struct {
 	Machine string  `since:"2"`
 	Failing Failing `since:"2"`
 
+	// Processor is what the host last reported. CPUModel is what its new guests get, so that they can migrate to the
+	// zone's other hosts, and CPUModelNested is added for guests with nested virtualization. Package cpumodel writes both.
+	Processor      Processor `since:"10"`
+	CPUModel       CPUModel  `since:"10"`
+	CPUModelNested Words     `since:"10"`
+
 	// What follows is as the host registered.
 	TunnelPort int          `since:"2"` // UDP port where tunnels reach it; 0 is not known: VXLAN's own
 	Addresses  []netip.Addr `since:"2"` // all that it has

@@ -137,6 +137,11 @@ var (
 
 	RemovedHosts = Define("removed_hosts", func(r *model.RemovedHost) string { return r.ID })
 
+	CPUSettings       = Define("cpu_settings", func(r *model.CPUSetting) string { return r.ID }).Since(10)
+	RebalanceSettings = Define("rebalance_settings", func(r *model.RebalanceSettings) string { return r.ID }).Since(10)
+	RebalanceMoves    = Define("rebalance_moves", func(r *model.RebalanceMove) string { return r.ID },
+		by("instance", func(r *model.RebalanceMove) string { return r.Instance })).Since(10)
+
 	// DedicatedHosts have a unique index "host": a host is one Dedicated Host at most.
 	DedicatedHosts = Define("dedicated_hosts", func(r *model.DedicatedHost) string { return r.ID },
 		by("account", func(r *model.DedicatedHost) string { return r.Account }),
