@@ -32,6 +32,7 @@ import (
 	"github.com/micacloud/mica/hostagent/doctor"
 	"github.com/micacloud/mica/hostagent/firmware"
 	"github.com/micacloud/mica/hostagent/guardian"
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/migrate"
 	"github.com/micacloud/mica/hostagent/simdisk"
@@ -65,6 +66,9 @@ type Config struct {
 	Accel          hypervisor.Accel
 	// CPU names the processor, if guests see it as it is: they move to hosts with the same.
 	CPU string
+
+	// Devices is the hardware that guests can be given; nil: the host reports none.
+	Devices hostdev.Source
 
 	// Alone says that the host is there for who tries the API, and not for what it does: it needs to know
 	// nothing of others' interfaces, and reports where a boot has come to, not each step on the way.
@@ -235,6 +239,7 @@ func New(cfg Config) (*Agent, error) {
 		}
 		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName}
 	}
+	a.exec.Devices = cfg.Devices
 	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
 		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}}

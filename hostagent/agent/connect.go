@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -213,6 +214,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups")
+	}
+	if c.Devices != nil {
+		hello.Features = append(hello.Features, hostdev.Feature)
 	}
 	if c.Images != nil && c.Images.HasCeph() {
 		hello.Features = append(hello.Features, "ceph")

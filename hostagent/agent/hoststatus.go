@@ -95,6 +95,7 @@ func (a *Agent) watchHost(ctx context.Context) {
 func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
+	s.Devices = a.hostDevices()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
@@ -155,5 +156,5 @@ func matters(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }
-	return far(old.FreeMib, now.FreeMib) || far(old.GrowthMib, now.GrowthMib)
+	return !sameDevices(old.Devices, now.Devices) || far(old.FreeMib, now.FreeMib) || far(old.GrowthMib, now.GrowthMib)
 }

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -30,6 +31,8 @@ type Executor struct {
 	Guardian   Guardian // nil: no guest here may be started elsewhere
 	Mover      Mover    // nil: no guest moves from or to this host
 	Memories   Memories // nil: guests are simulated, and have no memory to save
+	// Devices is the hardware that guests can be given; nil: the host has none.
+	Devices hostdev.Source
 	// Hint has an instance reconciled soon; nil: it is when its wait is over.
 	Hint func(instance string)
 	// Ready is called before a guest's first instruction: ErrNotYet if somebody is still to see its
@@ -54,7 +57,8 @@ type Executor struct {
 	HostRun   func() string
 	GoingDown func(context.Context) bool
 
-	held held
+	held     held
+	starting starting
 
 	mu   sync.Mutex
 	live map[string]*live
@@ -246,6 +250,9 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 		o.Guest = &guests[0]
 	}
 	if err := e.host(ctx, &o, want.GetEpoch()); err != nil {
+		return o, err
+	}
+	if err := e.observeUSB(want, &o); err != nil {
 		return o, err
 	}
 	nics, taps := map[string]NIC{}, e.TapName

@@ -57,6 +57,10 @@ func (t *task) hibernate(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if len(t.want.GetDevices()) > 0 {
+		r.SaveError = errHasDevices.Error()
+		return t.save()
+	}
 	if t.Memories != nil {
 		err = t.copyMemory(ctx, func(ctx context.Context) error { return t.Memories.Save(ctx, t.want) })
 	}

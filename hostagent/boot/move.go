@@ -105,6 +105,10 @@ func (t *task) begin(l *live, epoch int64) error {
 		l.going = &attempt{done: true, err: errors.New("this host does not support outgoing migrations")}
 		return nil
 	}
+	if len(t.want.GetDevices()) > 0 {
+		l.going = &attempt{done: true, err: errHasDevices}
+		return nil
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	a := &attempt{cancel: cancel}
 	l.going = a

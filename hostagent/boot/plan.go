@@ -64,6 +64,8 @@ type Observed struct {
 	// Shapeless are volumes of a running guest that this process has not yet given the size and
 	// the limits that they are to have now.
 	Shapeless map[string]bool
+	// USB has the addresses at which the host finds each USB device of a running guest, by the device's ID.
+	USB map[string][]hypervisor.USBAddress
 	// HostRun is the host's now. GoingDown says that it is being shut down; it is looked up
 	// only where it matters.
 	HostRun   string
@@ -120,6 +122,7 @@ type Step struct {
 	Epoch  int64
 	NIC    NIC           // of those that are about an interface,
 	Disk   Disk          // or about a disk
+	USB    string        // or about a USB device: its ID
 	Count  int64         // of reboot, reset, done; of go and stay, the epoch of the move
 	Ending Ending        // of end
 	After  time.Duration // of wait
@@ -134,6 +137,8 @@ func (s Step) String() string {
 			return fmt.Sprintf("%s %s (%s)", s.Op, s.Disk.ID, s.Disk.Device)
 		}
 		return fmt.Sprintf("%s %s (%s)", s.Op, s.NIC.Tap, s.NIC.ID)
+	case OpUnplugUSB, OpPlugUSB:
+		return fmt.Sprintf("%s %s", s.Op, s.USB)
 	case OpGo:
 		return fmt.Sprintf("go epoch %d, as %d", s.Epoch, s.Count)
 	case OpStay:
@@ -397,7 +402,7 @@ func keep(want *agentpb.Boot, o Observed) []Step {
 	case g.State == hypervisor.Running && !r.Resumed:
 		return append([]Step{{Op: OpSeen, Epoch: r.Epoch}}, abreast(reboots(want, o), rewire(want, o))...)
 	case g.State == hypervisor.Running:
-		return abreast(reboots(want, o), rewire(want, o))
+		return abreast(abreast(reboots(want, o), rewire(want, o)), followUSB(o))
 	case !r.Resumed: // we stopped between recording the intent and resuming
 		return []Step{{Op: OpResume, Epoch: r.Epoch}, {Op: OpSeen, Epoch: r.Epoch}}
 	case g.Stalled:

@@ -39,6 +39,8 @@ func (t *task) do(ctx context.Context, s Step) error {
 		return t.Network.RemoveTap(ctx, s.NIC)
 	case OpRecordDevice, OpForgetDevice, OpPlug, OpLink, OpUnplug, OpStuck, OpCut, OpShape:
 		return t.deviceStep(ctx, s)
+	case OpUnplugUSB, OpPlugUSB:
+		return t.usbStep(ctx, s)
 	case OpStart:
 		return t.start(ctx)
 	case OpResume:
@@ -190,7 +192,7 @@ func (t *task) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = t.launch(ctx, spec)
+	err = t.launchWithDevices(ctx, spec)
 	switch {
 	case err == nil:
 		for _, d := range spec.Disks[:1+len(t.o.Record.Disks)] { // the volumes

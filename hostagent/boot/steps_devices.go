@@ -1,6 +1,7 @@
 package boot
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -118,7 +119,7 @@ func (t *task) shaped(volume string, shape hypervisor.Shape) {
 // one. It reports false for what is no fault of the device.
 func (t *task) hold(s Step, err error) bool {
 	switch s.Op {
-	case OpPlug, OpLink, OpUnplug, OpCut, OpShape:
+	case OpPlug, OpLink, OpUnplug, OpCut, OpShape, OpPlugUSB, OpUnplugUSB:
 	default:
 		return false
 	}
@@ -136,6 +137,6 @@ func (t *task) hold(s Step, err error) bool {
 	if l.held == nil {
 		l.held = map[string]time.Time{}
 	}
-	l.held[s.device().id()] = t.now().Add(pause)
+	l.held[cmp.Or(s.USB, s.device().id())] = t.now().Add(pause)
 	return true
 }

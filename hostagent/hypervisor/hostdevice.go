@@ -11,6 +11,8 @@ type HostDevice struct {
 
 	// Serial is the serial number that the guest sees on a Disk, at most 20 bytes.
 	Serial string
+	// LogicalBlock and PhysicalBlock are a Disk's sector sizes in bytes, or 0 if they are not known.
+	LogicalBlock, PhysicalBlock int
 	// MMIOMiB is the size of the device's memory regions together. The guest's firmware must find addresses for them.
 	MMIOMiB int64
 	// NUMANode is the host's node that the device is connected to, or -1 if that is not known.

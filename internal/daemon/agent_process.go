@@ -19,6 +19,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
@@ -190,6 +191,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
+	base.Devices = hostdev.Linux{}
 	base.Diagnose = func(ctx context.Context) []doctor.Check {
 		running := doctorConfig(cfg)
 		running.Listen = nil // who runs has its ports
@@ -264,6 +266,9 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 	if cfg.SimARM < 0 || cfg.SimARM > cfg.SimHosts {
 		return nil, errors.New("sim-arm64-hosts must be between 0 and sim-hosts")
 	}
+	if cfg.SimDevices < 0 || cfg.SimDevices > hostdev.MaxSimulated {
+		return nil, fmt.Errorf("sim-devices must be between 0 and %d", hostdev.MaxSimulated)
+	}
 	var zones []string
 	for _, r := range cfg.regions {
 		zones = append(zones, r.Zones...)
@@ -296,6 +301,7 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 			return nil, err
 		}
 		c.Hypervisor = h
+		c.Devices = hostdev.NewSimulated(c.Name, cfg.SimDevices)
 		out = append(out, c)
 	}
 	return out, nil

@@ -200,6 +200,7 @@ func hostFlags(f *pflag.FlagSet) {
 	f.Int("sim-hosts", 1, "`number` of simulated hosts, spread across the zones (with --hypervisor sim)")
 	f.Int("sim-arm64-hosts", 0, "`number` of the simulated hosts that are arm64, counted from the last")
 	f.Int("sim-vcpus", 64, "`number` of CPUs of each simulated host")
+	f.Int("sim-devices", 0, "`number` of GPUs, of USB sticks and of disks that each simulated host has")
 	f.String("sim-memory", "256G", "memory `size` of each simulated host, with the unit M, G or T")
 }
 

@@ -128,6 +128,7 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 		return f.Start
 	}
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
+	g.Guest.HostDevices = hostDevicesOf(spec)
 	h.become(g, hypervisor.Paused, hypervisor.EndNone)
 	return nil
 }
@@ -186,6 +187,7 @@ func devicesOf(spec hypervisor.Spec) (nics, disks map[string]hypervisor.DeviceSt
 func (g *guest) seen() hypervisor.Guest {
 	out := g.Guest
 	out.NICs, out.Disks = maps.Clone(out.NICs), maps.Clone(out.Disks)
+	out.HostDevices = slices.Clone(out.HostDevices)
 	return out
 }
 
@@ -203,6 +205,9 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 	}
 	if err != nil {
 		return fail(err)
+	}
+	if usb, ok := d.(hypervisor.HostDevice); ok {
+		return h.plugUSB(g, usb, want)
 	}
 	all, slots := g.Guest.NICs, max(g.Spec.MaxNICs, len(g.Spec.NICs))
 	if disk, ok := d.(hypervisor.Disk); ok {
@@ -362,6 +367,7 @@ func (h *Hypervisor) become(g *guest, s hypervisor.State, end hypervisor.End) {
 	g.Guest.State, g.Guest.End = s, end
 	if s == hypervisor.Ended {
 		g.Guest.NICs, g.Guest.Disks = nil, nil
+		g.Guest.HostDevices = nil
 	}
 	h.save(g)
 	h.tell(g.Guest.Instance, strings.TrimSpace(s.String()+" "+string(end)))

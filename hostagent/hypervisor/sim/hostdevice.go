@@ -1,0 +1,36 @@
+package sim
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// hostDevicesOf returns the host devices that a guest starts with. The simulation lets two guests have the same device,
+// so that a test sees it if the layers above allow that.
+func hostDevicesOf(spec hypervisor.Spec) []hypervisor.HeldDevice {
+	var out []hypervisor.HeldDevice
+	for _, d := range spec.HostDevices {
+		out = append(out, hypervisor.HeldDevice{ID: d.ID, USB: d.USB})
+	}
+	slices.SortFunc(out, func(a, b hypervisor.HeldDevice) int { return cmp.Compare(a.ID, b.ID) })
+	return out
+}
+
+// plugUSB connects or disconnects a USB device that the guest started with; the caller holds mu.
+func (h *Hypervisor) plugUSB(g *guest, d hypervisor.HostDevice, want hypervisor.DeviceState) error {
+	at := slices.IndexFunc(g.Guest.HostDevices, func(has hypervisor.HeldDevice) bool { return has.ID == d.ID })
+	if at < 0 {
+		return errors.New("the guest did not start with the device")
+	}
+	if has := &g.Guest.HostDevices[at]; want == hypervisor.Gone {
+		has.USB = hypervisor.USBAddress{}
+	} else if has.USB == (hypervisor.USBAddress{}) {
+		has.USB = d.USB
+	}
+	h.save(g)
+	h.tell(g.Guest.Instance, "device "+d.ID+" "+want.String())
+	return nil
+}
