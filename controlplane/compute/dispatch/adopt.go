@@ -45,6 +45,7 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	out.Instance.CPU = model.CPUOptions{
 		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,
 	}
+	out.Boot.Devices = fromBootDevices(b.Devices)
 	if !stray.Holds() {
 		out.Instance.Desired, out.Boot.Phase, out.Boot.Cause = model.WantStopped, model.PhaseEnded, model.EndAsked
 	}

@@ -207,6 +207,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 	}
 	a.move(b, i, out)
 	out.Disks = a.disks(b, i)
+	out.Devices = toBootDevices(b.Devices)
 	for _, n := range a.interfaces(i) {
 		out.Interfaces = append(out.Interfaces, a.assignedInterface(n))
 	}

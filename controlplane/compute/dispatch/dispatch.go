@@ -104,6 +104,7 @@ type session struct {
 	// whether that was written.
 	kept        *agentpb.KeptGuests
 	keptWritten bool
+	devices     *agentpb.HostStatus // whose devices are not written yet; see reportDevices
 }
 
 func newSession(host string, gone <-chan struct{}) *session {
@@ -329,7 +330,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 			if k.Heartbeat.Number != 0 {
 				s.askLease(ses, k.Heartbeat.Number)
 			}
-			if err := s.strays(ctx, ses, nil); err != nil {
+			if err := errors.Join(s.strays(ctx, ses, nil), s.reportDevices(ctx, ses, nil)); err != nil {
 				return status.Errorf(codes.Unavailable, "report: %v", err)
 			}
 		default:

@@ -42,7 +42,7 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 			}
 		}
 	}
-	return s.strays(ctx, ses, r.Kept)
+	return errors.Join(s.strays(ctx, ses, r.Kept), s.reportDevices(ctx, ses, r.Host))
 }
 
 // writesOf returns a write for each status of a report. Statuses are absolute, so a write may be done twice.

@@ -90,6 +90,9 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 		Owned: model.Owned{Account: b.GetMetadata().GetAccount(), Region: b.GetMetadata().GetRegion()},
 		VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib), Assignment: encoded,
 	}
+	for _, d := range b.Devices {
+		out.Devices = append(out.Devices, d.Id)
+	}
 	vpcs, groups := map[string]bool{}, map[string]bool{}
 	for _, n := range b.Interfaces {
 		vpcs[n.VpcId] = true

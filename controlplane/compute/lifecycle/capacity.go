@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"iter"
+	"reflect"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -61,9 +62,13 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	if x.Strategy == scheduler.Pack {
 		index, from = "pack", x.MemoryMiB
 	}
-	prefix := store.Key(s.region, x.Zone, x.Arch, x.Owner, "")
+	prefix, start := store.Key(s.region, x.Zone, x.Arch, x.Owner, ""), store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)
+	if x.Pool.Class != "" {
+		pool := store.PoolKey(x.Pool)
+		index, prefix, start = index+"-devices", pool+prefix, pool+start
+	}
 	return func(yield func(scheduler.Host) bool) {
-		for u := range store.HostUsage.Range(s.r, index, prefix, store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)) {
+		for u := range store.HostUsage.Range(s.r, index, prefix, start) {
 			if h := store.Hosts.Get(s.r, u.ID); h != nil && !yield(s.toHost(h, u)) {
 				return
 			}
@@ -82,6 +87,7 @@ func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	return scheduler.Host{
 		ID: h.ID, Zone: h.Zone, Rack: h.Rack, Arch: h.Arch, Accel: h.Accel, Up: h.Up, Closed: h.Cordoned || h.Draining,
 		VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB, VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
+		Devices: u.Devices, LockedMiB: u.LockedMiB,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
 		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
 		Firmware: h.Firmware, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
@@ -125,7 +131,7 @@ func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
 	switch {
 	case u.Room == room:
 		return nil
-	case store.Hosts.Get(tx, id) == nil && u == (model.HostUsage{ID: id, Room: u.Room}):
+	case store.Hosts.Get(tx, id) == nil && reflect.DeepEqual(u, model.HostUsage{ID: id, Room: u.Room}):
 		return store.HostUsage.Delete(tx, id)
 	}
 	u.Room = room
@@ -192,6 +198,9 @@ func hold(tx *store.Tx, b *model.Boot) error {
 		u.Dedicated++
 		u.Owner = b.Account
 	}
+	if err := holdDevices(tx, b, &u); err != nil {
+		return err
+	}
 	if err := errorsOf(change(tx, u), tryOut(tx, b)); err != nil {
 		return err
 	}
@@ -204,6 +213,9 @@ func letGoOf(tx *store.Tx, b *model.Boot) error {
 	u.Boots--
 	u.VCPUs -= b.VCPUs
 	u.MemoryMiB -= b.MemoryMiB
+	if b.LocksMemory() { // the devices themselves wait for the host: see freeDevices
+		u.LockedMiB -= b.MemoryMiB
+	}
 	if b.Dedicated {
 		u.Dedicated--
 	}

@@ -122,7 +122,7 @@ func Remove(tx *store.Tx, id string) error {
 			return err
 		}
 	}
-	if err := store.HostUsage.Delete(tx, id); err != nil {
+	if err := errorsOf(forgetDevices(tx, id), store.HostUsage.Delete(tx, id)); err != nil {
 		return err
 	}
 	if err := store.RemovedHosts.Put(tx, &model.RemovedHost{ID: id, Name: h.Name, Removed: tx.Now()}); err != nil {

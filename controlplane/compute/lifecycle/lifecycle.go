@@ -86,6 +86,9 @@ func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment scheduler.As
 
 // start writes an instance's new boot, and takes what it holds.
 func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
+	if err := pickDevices(tx, i, b); err != nil {
+		return err
+	}
 	if err := store.Boots.Put(tx, b); err != nil {
 		return err
 	}
@@ -122,7 +125,7 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 		}
 	}
 	for _, b := range boots {
-		if b.Epoch >= last || b.Migrating() && b.Phase < model.PhaseReleased {
+		if b.Epoch >= last || b.Migrating() && b.Phase < model.PhaseReleased || holdsDevices(tx, b) {
 			continue
 		}
 		if err := store.Boots.Delete(tx, b.ID); err != nil {

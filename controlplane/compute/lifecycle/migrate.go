@@ -82,6 +82,10 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if m := IncomingMigration(r, i.ID); m != nil {
 		return nil, apierr.New("IncorrectInstanceState", "instance %s is already migrating to host %s", i.ID, m.Host)
 	}
+	if len(b.Devices) > 0 {
+		return nil, apierr.New("IncorrectInstanceState",
+			"instance %s has a device of its host, which cannot be migrated; stop and start the instance instead", i.ID)
+	}
 	if i.Store.Disks > 0 {
 		return nil, apierr.New("IncorrectInstanceState",
 			"instance %s has an instance store, which cannot be migrated; stop and start the instance instead", i.ID)

@@ -57,6 +57,13 @@ const (
 // what follows for the instance is done in the same transaction. Errors are
 // ErrUnknownBoot, ErrOldEpoch and ErrWrongHost, and those of the store.
 func ReportBoot(tx *store.Tx, host string, st BootReport) error {
+	if err := reportBoot(tx, host, st); err != nil {
+		return err
+	}
+	return freeDevices(tx, host, st) // afterwards, because a restart keeps the devices
+}
+
+func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	b := store.Boots.Get(tx, model.BootID(st.Instance, st.Epoch))
 	i := store.Instances.Get(tx, st.Instance)
 	switch {

@@ -39,7 +39,7 @@ const (
 func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.Restart, ok bool) {
 	now := tx.Now()
 	switch {
-	case i.Effective() != model.WantRunning:
+	case i.Effective() != model.WantRunning, lostDevices(tx, b):
 		return next, false
 	case b.Cause != model.EndMoved && b.Cause != model.EndFenced && ReplacingRoot(tx, i.ID) != nil:
 		return model.Restart{Why: "its root volume is being replaced", After: now}, true
@@ -76,6 +76,9 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	if r.Count > 1 {
 		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
+	}
+	if err := inheritDevices(tx, old, b); err != nil {
+		return err
 	}
 	if err := errorsOf(store.Boots.Put(tx, b), bringVolumes(tx, id, b.Host)); err != nil {
 		return err

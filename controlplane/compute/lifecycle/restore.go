@@ -102,7 +102,7 @@ func ForgetHost(tx *store.Tx, id string) error {
 			return err
 		}
 	}
-	return errorsOf(GiveUp(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id))
+	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id))
 }
 
 // AwaitsHost reports whether an instance ran when the backup was made, and has not been started since the restore.

@@ -21,7 +21,7 @@ func KeepStray(tx *store.Tx, s *model.Stray) error {
 	if err := strayRoom(tx, old, &next); err != nil {
 		return err
 	}
-	return store.Strays.Put(tx, &next)
+	return errorsOf(store.Strays.Put(tx, &next), strayDevices(tx, &next))
 }
 
 // ForgetStray deletes a stray guest that is there no more, or no stray.
@@ -33,7 +33,7 @@ func ForgetStray(tx *store.Tx, id string) error {
 	if err := strayRoom(tx, old, nil); err != nil {
 		return err
 	}
-	return store.Strays.Delete(tx, id)
+	return errorsOf(store.Strays.Delete(tx, id), strayDevices(tx, old))
 }
 
 // strayRoom changes what the host's usage has of a stray guest from one row to the next.

@@ -38,6 +38,7 @@ type situation struct {
 	i        *model.Instance
 	b        *model.Boot // nil if it never had one, or it is forgotten
 	hostGone bool        // the boot's host was removed from the cluster
+	devices  bool        // it is terminated, and a host has not yet confirmed that its devices are free
 	fetches  bool        // a volume of the instance is still copied to the host
 	turn     time.Time   // when a boot that waits may begin; zero: when others have
 }
@@ -109,7 +110,7 @@ func notBack(s situation) bool {
 
 // removable holds when no host can have anything of the instance any more.
 func removable(s situation) bool {
-	return !s.i.Terminated.IsZero() && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
+	return !s.i.Terminated.IsZero() && !s.devices && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
 }
 
 func lastChange(s situation) time.Time { return s.b.LastChange }
@@ -160,6 +161,7 @@ func decide(s situation, now time.Time) (v verdict, due time.Time) {
 func look(r store.Reader, i *model.Instance, now time.Time) situation {
 	s := situation{i: i, b: Boot(r, i)}
 	s.hostGone = s.b != nil && store.Hosts.Get(r, s.b.Host) == nil
+	s.devices = !i.Terminated.IsZero() && awaitsDevices(r, i.ID)
 	s.fetches = s.alive() && s.b.Phase < model.PhaseRunning && slices.ContainsFunc(volumesOf(r, i.ID), func(v *model.Volume) bool { return v.From != "" })
 	if s.alive() && s.b.Waits() && i.Effective() == model.WantRunning {
 		s.turn = turn(r, i, s.b, now)

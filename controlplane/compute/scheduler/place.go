@@ -110,7 +110,7 @@ func (p *placer) fromIndex() bool {
 func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 	x := Index{Zone: zone, Arch: p.r.Arch, Strategy: s, MemoryMiB: p.r.MemoryMiB}
 	if p.r.Tenancy == Shared {
-		hosts, _ := p.Ordered(x)
+		hosts, _ := p.fromPools(x)
 		return hosts
 	}
 	// What has an owner, then hosts with nothing on them: the emptiest are first.
@@ -119,15 +119,18 @@ func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 	x.Strategy = Spread
 	return func(yield func(Host) bool) {
 		if p.r.Tenancy == Dedicated {
-			hosts, _ := p.Ordered(own)
+			hosts, _ := p.fromPools(own)
 			for h := range hosts {
 				if !yield(h) {
 					return
 				}
 			}
 		}
-		hosts, _ := p.Ordered(x)
+		hosts, _ := p.fromPools(x)
 		for h := range hosts {
+			if !h.empty() && p.reuses(&h) { // emptier hosts can follow, from the next pool
+				continue
+			}
 			if !h.empty() || !yield(h) {
 				return
 			}
@@ -136,7 +139,7 @@ func (p *placer) ordered(zone string, s Strategy) iter.Seq[Host] {
 }
 
 func (p *placer) findHead(z *zone) {
-	hosts, _ := p.Ordered(Index{Zone: z.name, Arch: p.r.Arch, Strategy: Spread})
+	hosts, _ := p.fromPools(Index{Zone: z.name, Arch: p.r.Arch, Strategy: Spread})
 	for h := range hosts {
 		z.head = &h
 		return
@@ -259,6 +262,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noFirmware
 	case lacks(h.LANs, p.r.LANs):
 		return noLAN
+	case p.lacksDevices(h):
+		return noDevices
 	case lacks(h.Features, p.r.Features):
 		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:
@@ -292,7 +297,7 @@ func (p *placer) short(h *Host) string {
 	// not for one wide one. One more would only wait for the others.
 	case p.r.VCPUs > max(h.VCPUs, 2):
 		return noCPUs
-	case p.MemoryMiB(h)-h.UsedMemoryMiB < p.r.MemoryMiB:
+	case p.MemoryMiB(h)-h.UsedMemoryMiB < p.r.MemoryMiB, p.lockedShort(h, false):
 		return noMemory
 	case p.VCPUs(h)-h.UsedVCPUs < p.r.VCPUs:
 		return noVCPUs
@@ -333,6 +338,9 @@ func boolInt(b bool) int {
 func (p *placer) better(a, b *Host) int {
 	if p.r.Tenancy == Dedicated && (a.Owner == "") != (b.Owner == "") {
 		return cmp.Compare(boolInt(a.Owner == ""), boolInt(b.Owner == ""))
+	}
+	if first := p.reuses(a); first != p.reuses(b) {
+		return boolInt(!first) - boolInt(first)
 	}
 	if p.e.Strategy == Pack {
 		return cmp.Or(cmp.Compare(p.left(a), p.left(b)), cmp.Compare(a.ID, b.ID))

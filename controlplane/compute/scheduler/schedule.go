@@ -9,6 +9,8 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // Host is what the scheduler knows of one host.
@@ -52,6 +54,10 @@ type Host struct {
 	Boots         int
 	Reserved      int // how many boots it is to keep room for
 
+	Devices   []model.FreeDevices // it must not be changed
+	LockedMiB int                 // the part of UsedMemoryMiB that devices keep resident
+	placed    int                 // boots of the current request, which have taken some of Devices
+
 	Owner     string // the one account whose dedicated boots may be here; empty if there are none
 	Allocated string // the account that has it as a Dedicated Host; empty is none
 }
@@ -87,6 +93,8 @@ type Index struct {
 	Owner      string   // of dedicated boots; empty: hosts that are open to all
 	Strategy   Strategy // Spread: least Load first; Pack: least memory left first
 	MemoryMiB  int      // hosts with less left are not wanted
+	// Pool, unless it is zero, leaves out the hosts that have no free device in it.
+	Pool model.DevicePool
 }
 
 // List is Hosts without an index, in the order of ids.
@@ -210,6 +218,8 @@ type Request struct {
 	Cores     Cores
 	Tenancy   Tenancy
 	Group     *Group
+	// Devices are what each boot needs. Hosts are found by the first class, so put the rarest first.
+	Devices []model.DeviceNeed
 	// Slots are capacity reservations' that the boots may take, in the order in which
 	// they are to be taken. SlotsOnly leaves all other room alone.
 	Slots     []Slot

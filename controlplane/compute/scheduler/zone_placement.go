@@ -83,7 +83,7 @@ func (f *filling) reserved() bool {
 			continue
 		}
 		h, ok := f.host(s.Host)
-		if !ok || h.Zone != f.zone || f.avoid[h.Rack] || f.misplaced(h) != "" || f.fullDisk(h) {
+		if !ok || h.Zone != f.zone || f.avoid[h.Rack] || f.misplaced(h) != "" || f.fullDisk(h) || f.lockedShort(h, true) {
 			s.Count = 0
 			continue
 		}
@@ -224,6 +224,10 @@ func (f *filling) take(h *inHand, partition int) {
 func (f *filling) put(h *Host, s Assignment, takesRoom bool) {
 	f.assignments = append(f.assignments, s)
 	h.Boots++
+	h.placed++
+	if f.locksMemory(h) {
+		h.LockedMiB += f.r.MemoryMiB
+	}
 	if h.Trust == OnTrial {
 		h.Trust = Failing // until it is known how this one goes
 	}

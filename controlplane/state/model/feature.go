@@ -19,6 +19,8 @@ const (
 	FeatureCPUModel = "cpu-model"
 	// FeatureLoad: the agent answers ReadLoad.
 	FeatureLoad = "load"
+	// FeatureHostDevices: the host reports its devices, and gives guests those in their Boot.
+	FeatureHostDevices = "host-devices"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
 	FeatureBackups = "backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
@@ -59,6 +61,9 @@ func (i *Instance) Needs() (features []string) {
 	}
 	if i.Platform == PlatformWindows {
 		features = append(features, FeatureWindows)
+	}
+	if len(i.Devices) > 0 {
+		features = append(features, FeatureHostDevices)
 	}
 	if i.Store.Disks > 0 {
 		features = append(features, FeatureInstanceStore)

@@ -96,6 +96,8 @@ type Instance struct {
 	Profile ProfileAssociation `since:"2"`
 	// Hibernation says that it was launched so that it can be hibernated.
 	Hibernation bool `since:"4"`
+	// Devices are the host devices that its tag and its type asked for at its latest start, granted devices first.
+	Devices []DeviceNeed `since:"10"`
 	// Store is what its type had at its latest start.
 	Store InstanceStore `since:"4"`
 	// Memory names the saved memory that its next guest continues from: the boot that was hibernated, or a FastLaunch.
@@ -214,6 +216,8 @@ type Boot struct {
 	Group       string // placement group
 	Partition   int
 	Reservation string // the capacity reservation with the slot that it has
+	// Devices are the parts of the host that the guest has. They are given back when the host confirms the end.
+	Devices []DeviceRef `since:"10"`
 
 	// What follows is written by dispatch, from the host's reports. A report of an old
 	// epoch is refused.

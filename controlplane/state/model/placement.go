@@ -13,6 +13,11 @@ type HostUsage struct {
 	MemoryMiB int
 	Boots     int
 
+	// LockedMiB is the part of MemoryMiB that devices keep resident. It cannot be overcommitted.
+	LockedMiB int `since:"10"`
+	// Devices counts the devices that new boots can take.
+	Devices []FreeDevices `since:"10"`
+
 	// What capacity reservations keep free.
 	Reserved          int // slots
 	ReservedVCPUs     int

@@ -26,6 +26,8 @@ type Stray struct {
 	Public    []netip.Addr
 	VPCs      []string
 	Groups    []string
+	// Devices are the names of the host devices that it has.
+	Devices []string `since:"10"`
 	// Assignment is what the host was last told of it, and of its root volume: an encoded
 	// KeptGuest of the agents' protocol.
 	Assignment []byte `sealed:"own"`

@@ -1,0 +1,52 @@
+package dispatch
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// reportDevices writes the devices in a host's status, which may be nil. Until all servers know the table, the session
+// remembers the status. Only the goroutine that receives from the host calls it.
+func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentpb.HostStatus) error {
+	if status != nil {
+		ses.devices = status
+	}
+	if ses.devices == nil || !s.DB.Stale().Knows(lifecycle.DeviceSchema) {
+		return nil
+	}
+	var found []model.FoundDevice
+	for _, d := range ses.devices.Devices {
+		found = append(found, model.FoundDevice{
+			DeviceRef:   model.DeviceRef{Kind: d.Kind, Name: d.Id, Identity: d.Identity},
+			Description: d.Description, Aliases: d.Aliases, Members: d.Members, Parents: d.Parents, Refusal: d.Refusal,
+			NUMANode: int(d.NumaNode), GPU: d.Gpu, Network: d.Network, SizeMiB: int(d.SizeMib),
+		})
+	}
+	if ses.devices = nil; len(found) == 0 && store.HostDevices.Get(s.DB.Stale(), ses.host) == nil {
+		return nil
+	}
+	return s.DB.Update(ctx, store.Meta{Action: "ReportDevices", Actor: ses.host}, func(tx *store.Tx) error {
+		if !s.current(ses) {
+			return nil // the newer session's report counts
+		}
+		return lifecycle.ReportDevices(tx, ses.host, found)
+	})
+}
+
+func toBootDevices(refs []model.DeviceRef) (out []*agentpb.BootDevice) {
+	for _, d := range refs {
+		out = append(out, &agentpb.BootDevice{Kind: d.Kind, Id: d.Name, Identity: d.Identity})
+	}
+	return out
+}
+
+func fromBootDevices(devices []*agentpb.BootDevice) (out []model.DeviceRef) {
+	for _, d := range devices {
+		out = append(out, model.DeviceRef{Kind: d.Kind, Name: d.Id, Identity: d.Identity})
+	}
+	return out
+}

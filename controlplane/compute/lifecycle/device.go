@@ -1,0 +1,251 @@
+package lifecycle
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// This file gives devices to boots and takes them back. DESIGN.md has the rules.
+
+// DevicesOf yields the inventory of a host, sorted by name.
+func DevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
+	return store.Devices.Prefix(r, "id", model.DeviceID(host, ""))
+}
+
+// StrayWith returns the stray guest that has a device, or nil.
+func StrayWith(r store.Reader, d *model.Device) *model.Stray {
+	for s := range store.Strays.By(r, "host", d.Host) {
+		if s.Holds() && slices.Contains(s.Devices, d.Name) {
+			return s
+		}
+	}
+	return nil
+}
+
+// freeDevicesOf returns the devices of a host that a new boot can take.
+func freeDevicesOf(r store.Reader, host string) (free []*model.Device) {
+	strays := store.Strays.Has(r, "host", host)
+	for d := range DevicesOf(r, host) {
+		if d.Idle() && !(strays && StrayWith(r, d) != nil) {
+			free = append(free, d)
+		}
+	}
+	return free
+}
+
+// CountDevices returns what HostUsage.Devices must be for a host, in any order.
+func CountDevices(r store.Reader, host string) (counts []model.FreeDevices) {
+	for _, d := range freeDevicesOf(r, host) {
+		n := poolIndex(counts, d)
+		if n < 0 {
+			n, counts = len(counts), append(counts, model.FreeDevices{DevicePool: d.Pool(), LocksMemory: d.LocksMemory()})
+		}
+		counts[n].Count++
+	}
+	return counts
+}
+
+func poolIndex(counts []model.FreeDevices, d *model.Device) int {
+	return slices.IndexFunc(counts, func(f model.FreeDevices) bool { return f.DevicePool == d.Pool() })
+}
+
+// recountDevices updates the scheduler's counts after a change to a host's devices.
+func recountDevices(tx *store.Tx, host string) error {
+	u, counts := usage(tx, host), CountDevices(tx, host)
+	if slices.Equal(u.Devices, counts) {
+		return nil
+	}
+	u.Devices = counts
+	return change(tx, u)
+}
+
+// pickDevices chooses the devices of a new boot. It prefers devices that the account has used before.
+func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
+	if len(i.Devices) == 0 {
+		return nil
+	}
+	free := freeDevicesOf(tx, b.Host)
+	for _, need := range i.Devices {
+		missing := need.Count
+		for _, own := range [...]bool{true, false} {
+			for _, d := range free {
+				if pool := d.Pool(); missing > 0 && pool.Serves(i.Account, need) && (pool.Account != "") == own {
+					b.Devices, missing = append(b.Devices, d.DeviceRef), missing-1
+				}
+			}
+		}
+		if missing > 0 { // the scheduler counted them in this transaction
+			return fmt.Errorf("boot %s: host %s has too few free devices of the class %s", b.ID, b.Host, need.Class)
+		}
+	}
+	return nil
+}
+
+// holdDevices makes a boot the holder of its devices, and updates the host's usage, which the caller writes.
+func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
+	if len(b.Devices) == 0 {
+		return nil
+	}
+	if b.LocksMemory() {
+		u.LockedMiB += b.MemoryMiB
+	}
+	u.Devices = slices.Clone(u.Devices)
+	for _, ref := range b.Devices {
+		d := store.Devices.Get(tx, model.DeviceID(b.Host, ref.Name))
+		if d == nil { // an adopted guest can have a device that the inventory lacks
+			continue
+		}
+		if n := poolIndex(u.Devices, d); d.Idle() && n >= 0 {
+			if u.Devices[n].Count--; u.Devices[n].Count == 0 {
+				u.Devices = slices.Delete(u.Devices, n, n+1)
+			}
+		}
+		if err := store.Devices.Put(tx, heldBy(d, b)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// heldBy returns a copy of a device that belongs to a boot.
+func heldBy(d *model.Device, b *model.Boot) *model.Device {
+	next := *d
+	next.Holder, next.UsedBy = holderOf(b), b.Account
+	if d.Grant != "" {
+		next.Keeper = b.Instance
+	}
+	return &next
+}
+
+func holderOf(b *model.Boot) model.DeviceHolder {
+	return model.DeviceHolder{Instance: b.Instance, Epoch: b.Epoch}
+}
+
+// holdsDevices reports whether the inventory still lists a boot as a holder. Such a boot is not deleted, so that its host
+// is told to end it, and confirms the end.
+func holdsDevices(r store.Reader, b *model.Boot) bool {
+	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
+		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
+		return d != nil && d.Holder == holderOf(b)
+	})
+}
+
+// awaitsDevices reports whether any boot of an instance holdsDevices.
+func awaitsDevices(r store.Reader, instance string) bool {
+	for b := range store.Boots.By(r, "instance", instance) {
+		if holdsDevices(r, b) {
+			return true
+		}
+	}
+	return false
+}
+
+// lostDevices reports whether another guest has one of a boot's devices. That happens only in a state that was restored
+// from a backup. The boot is then not restarted.
+func lostDevices(r store.Reader, b *model.Boot) bool {
+	return slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool {
+		d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name))
+		return d != nil && (d.Holder != holderOf(b) || StrayWith(r, d) != nil)
+	})
+}
+
+// inheritDevices passes the devices of a boot that has ended to the boot that restarts it.
+func inheritDevices(tx *store.Tx, old, b *model.Boot) error {
+	b.Devices = old.Devices
+	for _, ref := range b.Devices {
+		if d := store.Devices.Get(tx, model.DeviceID(b.Host, ref.Name)); d != nil {
+			if err := store.Devices.Put(tx, heldBy(d, b)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// confirmsEnd reports whether a host's report proves that the guest of a holder is gone. A host ends an instance's older
+// guest before it runs or releases a newer one, and then says nothing more about the older guest.
+func confirmsEnd(st BootReport, h model.DeviceHolder) bool {
+	switch {
+	case h.Instance != st.Instance || h.Epoch > st.Epoch:
+		return false
+	case h.Epoch == st.Epoch:
+		return st.Phase >= model.PhaseEnded
+	}
+	return st.Phase == model.PhaseRunning || st.Phase == model.PhaseReleased
+}
+
+// freeDevices frees the devices whose guests are gone according to a host's report. Nothing else frees a device.
+func freeDevices(tx *store.Tx, host string, st BootReport) error {
+	freed := false
+	for d := range DevicesOf(tx, host) {
+		if !confirmsEnd(st, d.Holder) {
+			continue
+		}
+		next := *d
+		next.Holder, freed = model.DeviceHolder{}, true
+		if err := store.Devices.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	if !freed {
+		return nil
+	}
+	return recountDevices(tx, host)
+}
+
+// strayDevices withholds the devices of a stray guest, or offers them again. Call it after writing or deleting the row.
+func strayDevices(tx *store.Tx, s *model.Stray) error {
+	if len(s.Devices) == 0 {
+		return nil
+	}
+	for _, name := range s.Devices {
+		d := store.Devices.Get(tx, model.DeviceID(s.Host, name))
+		if d == nil || d.UsedBy == s.Account || !s.Holds() && d.UsedBy != "" {
+			continue
+		}
+		next := *d
+		next.UsedBy = s.Account
+		if err := store.Devices.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return recountDevices(tx, s.Host)
+}
+
+// DeviceKeeper returns the instance that a granted device belongs to, or "". An instance keeps the device while it is
+// stopped, until it is terminated or its tag no longer names the device.
+func DeviceKeeper(r store.Reader, d *model.Device) string {
+	if d.Holder.Instance != "" {
+		return d.Holder.Instance
+	}
+	i := store.Instances.Get(r, d.Keeper)
+	if i == nil || i.Effective() == model.WantTerminated {
+		return ""
+	}
+	recovering := i.Effective() == model.WantRunning && slices.Contains(i.Devices, model.DeviceNeed{Class: d.Class, Count: 1, Granted: true})
+	if recovering || slices.Contains(model.DevicesInTag(i.Tags), d.Class) {
+		return i.ID
+	}
+	return ""
+}
+
+// needsOf returns what an adopted boot's devices would be requested as. A device that the inventory lacks gets a class that
+// cannot exist, so that the guest is not recovered without it. The next start by the user reads the type and the tag again.
+func needsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
+	for _, ref := range b.Devices {
+		need := model.DeviceNeed{Class: "(unknown)"}
+		if d := store.Devices.Get(r, model.DeviceID(b.Host, ref.Name)); d != nil {
+			need = model.DeviceNeed{Class: d.Class, Granted: d.Grant != ""}
+		}
+		n := slices.IndexFunc(needs, func(o model.DeviceNeed) bool { return o.Class == need.Class })
+		if n < 0 {
+			n, needs = len(needs), append(needs, need)
+		}
+		needs[n].Count++
+	}
+	return needs
+}

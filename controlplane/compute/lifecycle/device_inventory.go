@@ -1,0 +1,255 @@
+package lifecycle
+
+import (
+	"fmt"
+	"net/http"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// This file keeps the inventory: what hosts report, and what the operator adds.
+
+// DeviceSchema is the first schema with host devices.
+const DeviceSchema = 10
+
+// maxFoundDevices bounds a host's report.
+const maxFoundDevices = 4096
+
+// FoundOn returns the devices that a host last reported.
+func FoundOn(r store.Reader, host string) []model.FoundDevice {
+	if row := store.HostDevices.Get(r, host); row != nil {
+		return row.Found
+	}
+	return nil
+}
+
+// ReportDevices records the devices that a host finds. It takes devices of the inventory out of service if they are
+// missing, refused or different, and puts them back when they have returned.
+func ReportDevices(tx *store.Tx, host string, found []model.FoundDevice) error {
+	found = found[:min(len(found), maxFoundDevices)]
+	if was := FoundOn(tx, host); store.Hosts.Get(tx, host) == nil || len(was)+len(found) == 0 || reflect.DeepEqual(was, found) {
+		return nil
+	}
+	if err := store.HostDevices.Put(tx, &model.HostDevices{ID: host, Found: found}); err != nil {
+		return err
+	}
+	return reviewDevices(tx, host)
+}
+
+// reviewDevices compares a host's inventory with its report.
+func reviewDevices(tx *store.Tx, host string) error {
+	found := FoundOn(tx, host)
+	for d := range DevicesOf(tx, host) {
+		next := *d
+		if next.Fault = faultOf(tx, d, found); next.Fault == d.Fault {
+			continue
+		}
+		if err := store.Devices.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return recountDevices(tx, host)
+}
+
+// faultOf says why a host cannot provide a device, or returns "".
+func faultOf(r store.Reader, d *model.Device, found []model.FoundDevice) string {
+	n := slices.IndexFunc(found, func(f model.FoundDevice) bool { return f.Name == d.Name })
+	if n < 0 {
+		return "the host no longer finds it"
+	}
+	f := &found[n]
+	switch parent := offeredParent(r, d.Host, f); {
+	case f.DeviceRef != d.DeviceRef:
+		return clip(fmt.Sprintf("the host now has different hardware there (%s); remove the device and add it again", f.Description))
+	case f.Refusal != "":
+		return clip(f.Refusal)
+	case parent != "":
+		return fmt.Sprintf("it is now connected through %s, which is also in the inventory", parent)
+	}
+	return ""
+}
+
+// offeredParent returns the name of a device in the inventory that a found device depends on, or "".
+func offeredParent(r store.Reader, host string, f *model.FoundDevice) string {
+	for _, name := range f.Parents {
+		if store.Devices.Get(r, model.DeviceID(host, name)) != nil {
+			return name
+		}
+	}
+	return ""
+}
+
+// DeviceOffer is the operator's request to add a device to the inventory.
+type DeviceOffer struct {
+	Kind   string // empty matches any
+	Name   string // the device's name or one of its aliases
+	Class  string
+	Grant  string // an account's ID
+	NoWipe bool
+}
+
+// AddDevice adds a device that a host has found to the inventory. Repeating a request changes nothing.
+func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error) {
+	switch {
+	case !tx.Knows(DeviceSchema):
+		return nil, apierr.WithStatus(http.StatusConflict, "IncorrectState", "cannot add a device: %v", store.ErrUpgrading)
+	case !model.ValidDeviceClass(o.Class):
+		return nil, apierr.New("InvalidParameterValue", "invalid class %q: expected %s", apierr.Clip(o.Class), model.DeviceClassRule)
+	case !slices.Contains(h.Features, model.FeatureHostDevices):
+		return nil, apierr.New("Unsupported", "host %s runs a release without device passthrough; upgrade its agent", h.Name)
+	}
+	f, err := findFound(tx, h, o.Kind, o.Name)
+	if err != nil {
+		return nil, err
+	}
+	d := &model.Device{
+		ID: model.DeviceID(h.ID, f.Name), Host: h.ID, DeviceRef: f.DeviceRef, Description: clip(f.Description),
+		Class: o.Class, Grant: o.Grant, NoWipe: o.NoWipe, Added: tx.Now(),
+	}
+	if old := store.Devices.Get(tx, d.ID); old != nil {
+		if old.DeviceRef == d.DeviceRef && old.Class == d.Class && old.Grant == d.Grant && old.NoWipe == d.NoWipe {
+			return old, nil
+		}
+		return nil, apierr.New("InvalidParameterValue", "%s of host %s is already in the class %s; to change it, run `mica host device rm` first",
+			f.Name, h.Name, old.Class)
+	}
+	if why := refusal(tx, d, f); why != "" {
+		return nil, apierr.New("InvalidParameterValue", "cannot add %s of host %s: %s", f.Name, h.Name, why)
+	}
+	for _, b := range live(tx, h.ID) { // an adopted guest
+		if slices.ContainsFunc(b.Devices, func(ref model.DeviceRef) bool { return ref.Name == d.Name }) {
+			d = heldBy(d, b)
+		}
+	}
+	if s := StrayWith(tx, d); s != nil {
+		d.UsedBy = s.Account
+	}
+	return d, errorsOf(store.Devices.Put(tx, d), recountDevices(tx, h.ID))
+}
+
+// refusal says why a found device cannot join the inventory as d, or returns "".
+func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
+	switch parent := offeredParent(r, d.Host, f); {
+	case f.Refusal != "":
+		return f.Refusal
+	case parent != "":
+		return fmt.Sprintf("it is connected through %s, which is already in the inventory; a guest with that device would also get this one", parent)
+	case f.Network && d.Grant == "":
+		return "it has a network interface, whose traffic passes no security group; grant it to one account with --account"
+	case d.Grant != "" && store.Devices.Has(r, "grant", store.Key(d.Grant, d.Class)):
+		return fmt.Sprintf("account %s already has a device named %s; each granted device needs its own class", d.Grant, d.Class)
+	}
+	for _, child := range FoundOn(r, d.Host) {
+		if slices.Contains(child.Parents, d.Name) && store.Devices.Get(r, model.DeviceID(d.Host, child.Name)) != nil {
+			return fmt.Sprintf("%s is connected through it and is already in the inventory; a guest with this device would take it away", child.Name)
+		}
+	}
+	switch other := store.Devices.First(r, "class", d.Class); { // all devices of a class passed these checks
+	case other == nil, other.Grant != "" && d.Grant != "":
+	case other.Grant != "" || d.Grant != "":
+		return fmt.Sprintf("the class %s cannot have both granted devices and devices for instance types; choose another class", d.Class)
+	case other.Kind != d.Kind:
+		return fmt.Sprintf("the class %s has %s devices, and this is a %s device; choose another class", d.Class, other.Kind, d.Kind)
+	}
+	return ""
+}
+
+// findFound returns the one reported device with a name or, failing that, an alias.
+func findFound(r store.Reader, h *model.Host, kind, name string) (*model.FoundDevice, error) {
+	found := FoundOn(r, h.ID)
+	var matches []*model.FoundDevice
+	var names []string
+	for n := range found {
+		f := &found[n]
+		same := func(s string) bool { return s == name || f.Kind != model.DeviceDisk && strings.EqualFold(s, name) }
+		switch {
+		case kind != "" && f.Kind != kind:
+		case f.Name == name:
+			return f, nil
+		case same(f.Name), slices.ContainsFunc(f.Aliases, same), f.Kind == model.DevicePCI && slices.Contains(f.Aliases, "0000:"+name):
+			matches, names = append(matches, f), append(names, f.Name)
+		}
+	}
+	switch len(matches) {
+	case 1:
+		return matches[0], nil
+	case 0:
+		return nil, apierr.WithStatus(http.StatusNotFound, "InvalidDevice.NotFound",
+			"host %s reports no %s %q; `mica host device ls %s` lists its devices",
+			h.Name, strings.TrimSpace(kind+" device"), apierr.Clip(name), h.Name)
+	}
+	return nil, apierr.New("InvalidParameterValue", "%q matches %d devices of host %s; specify one of %s",
+		name, len(names), h.Name, strings.Join(names, ", "))
+}
+
+// FindDevice returns the device of a host's inventory that has a name or an alias, or is the host's only device of a class.
+func FindDevice(r store.Reader, h *model.Host, name string) (*model.Device, error) {
+	if d := store.Devices.Get(r, model.DeviceID(h.ID, name)); d != nil {
+		return d, nil
+	}
+	ofClass := slices.DeleteFunc(slices.Collect(DevicesOf(r, h.ID)), func(d *model.Device) bool { return d.Class != name })
+	if len(ofClass) == 1 {
+		return ofClass[0], nil
+	} else if len(ofClass) > 1 {
+		return nil, apierr.New("InvalidParameterValue", "host %s has %d devices of the class %s; specify one, such as %s",
+			h.Name, len(ofClass), name, ofClass[0].Name)
+	}
+	f, err := findFound(r, h, "", name)
+	if err != nil {
+		return nil, err
+	}
+	if d := store.Devices.Get(r, model.DeviceID(h.ID, f.Name)); d != nil {
+		return d, nil
+	}
+	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidDevice.NotFound", "%s of host %s is not in the inventory", f.Name, h.Name)
+}
+
+// checkUnused refuses an operation on a device that a guest may have.
+func checkUnused(r store.Reader, d *model.Device) error {
+	guest := d.Holder.Instance
+	if s := StrayWith(r, d); s != nil {
+		guest = s.Instance
+	}
+	if guest == "" {
+		return nil
+	}
+	return apierr.WithStatus(http.StatusConflict, "IncorrectState",
+		"%s is in use by %s; stop the instance, and wait until its host confirms the stop", d.Name, guest)
+}
+
+// RemoveDevice takes an unused device out of the inventory.
+func RemoveDevice(tx *store.Tx, d *model.Device) error {
+	if err := checkUnused(tx, d); err != nil {
+		return err
+	}
+	return errorsOf(store.Devices.Delete(tx, d.ID), reviewDevices(tx, d.Host))
+}
+
+// EnableDevice offers a device to new boots, or stops offering it. A guest that has the device keeps it. With wiped, the
+// operator confirms that the device contains nothing from its last account.
+func EnableDevice(tx *store.Tx, d *model.Device, enabled, wiped bool) error {
+	next := *d
+	next.Disabled = !enabled
+	if wiped {
+		if err := checkUnused(tx, d); err != nil {
+			return err
+		}
+		next.UsedBy = ""
+	}
+	return errorsOf(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
+}
+
+// forgetDevices deletes the devices of a host that is being removed.
+func forgetDevices(tx *store.Tx, host string) error {
+	for d := range DevicesOf(tx, host) {
+		if err := store.Devices.Delete(tx, d.ID); err != nil {
+			return err
+		}
+	}
+	return store.HostDevices.Delete(tx, host)
+}

@@ -1,0 +1,93 @@
+package scheduler
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+const noDevices = "without the required free devices"
+
+// lacksDevices reports whether a host has too few free devices for one more boot of the request.
+func (p *placer) lacksDevices(h *Host) bool {
+	for _, need := range p.r.Devices {
+		free := 0
+		for _, d := range h.Devices {
+			if d.Serves(p.r.Account, need) {
+				free += d.Count
+			}
+		}
+		if free < need.Count*(h.placed+1) {
+			return true
+		}
+	}
+	return false
+}
+
+// locksMemory reports whether the devices that a boot gets on a host keep its memory resident.
+func (p *placer) locksMemory(h *Host) bool {
+	for _, need := range p.r.Devices {
+		for _, d := range h.Devices {
+			if d.LocksMemory && d.Serves(p.r.Account, need) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// lockedShort reports whether a host lacks memory for one more boot because locked memory cannot be overcommitted.
+// Locked memory counts at the overcommit ratio, which leaves that ratio of the remaining memory to the other guests.
+// counted is set for a boot in a reservation's slot, whose memory is in UsedMemoryMiB already.
+func (p *placer) lockedShort(h *Host, counted bool) bool {
+	locked, used := h.LockedMiB, h.UsedMemoryMiB
+	if p.locksMemory(h) {
+		locked += p.r.MemoryMiB
+	} else if counted || locked == 0 {
+		return false
+	}
+	if !counted {
+		used += p.r.MemoryMiB
+	}
+	over := max(cmp.Or(h.MemoryPercent, p.MemoryPercent, DefaultMemoryPercent)-100, 0)
+	return used+locked*over/100 > p.MemoryMiB(h)
+}
+
+// reuses reports whether a host has a free device for the request that only the request's account can take. Such hosts
+// come first, so that an account does not leave its data in more devices than it needs.
+func (p *placer) reuses(h *Host) bool {
+	if len(p.r.Devices) == 0 || p.r.Account == "" {
+		return false
+	}
+	return slices.ContainsFunc(h.Devices, func(d model.FreeDevices) bool {
+		return d.Account != "" && d.Serves(p.r.Account, p.r.Devices[0])
+	})
+}
+
+// fromPools is Hosts.Ordered, restricted to the hosts with a free device of the request's first class.
+func (p *placer) fromPools(x Index) (iter.Seq[Host], bool) {
+	if len(p.r.Devices) == 0 {
+		return p.Ordered(x)
+	}
+	need := p.r.Devices[0]
+	return func(yield func(Host) bool) {
+		if p.r.Account != "" {
+			x.Pool = model.DevicePool{Class: need.Class, Granted: need.Granted, Account: p.r.Account}
+			own, _ := p.Ordered(x)
+			for h := range own {
+				if !yield(h) {
+					return
+				}
+			}
+		}
+		x.Pool = model.DevicePool{Class: need.Class, Granted: need.Granted}
+		open, _ := p.Ordered(x)
+		for h := range open {
+			if !p.reuses(&h) && !yield(h) {
+				return
+			}
+		}
+	}, true
+}
