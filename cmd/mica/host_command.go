@@ -28,6 +28,7 @@ func hostCommand() *cobra.Command {
 			Long: "Accept the zone, storage and size that a host reports, in place of the values that its join token set.\n" +
 				"`mica host list` shows the differences.",
 		}, changeHost("approve")),
+		deviceCommand(),
 		drainCommand(), setHostCommand(), removeHostCommand(), followCommand(),
 	)
 	return c

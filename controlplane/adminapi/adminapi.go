@@ -138,6 +138,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/accounts/{account}/key", answer(a.replaceKey))
 	handle("DELETE /v1/keys/{key}", answer(a.removeKey))
 	a.registerHosts(handle)
+	a.registerDevices(handle)
 	a.registerQuotas(handle)
 	handle("GET /v1/images", answer(a.images))
 	handle("POST /v1/images", answer(a.addImage))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -101,7 +102,7 @@ func (w *world) wantUsage() {
 	}
 	want.ID = "host-1"
 	got := usage(w.view(), "host-1")
-	if got.Room = (model.Room{}); got != want {
+	if got.Room = (model.Room{}); !reflect.DeepEqual(got, want) {
 		w.t.Fatalf("the host's usage is %+v, its boots hold %+v", got, want)
 	}
 }

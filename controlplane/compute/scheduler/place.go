@@ -297,7 +297,9 @@ func (p *placer) short(h *Host) string {
 	// not for one wide one. One more would only wait for the others.
 	case p.r.VCPUs > max(h.VCPUs, 2):
 		return noCPUs
-	case p.MemoryMiB(h)-h.UsedMemoryMiB < p.r.MemoryMiB, p.lockedShort(h, false):
+	case p.MemoryMiB(h)-h.UsedMemoryMiB < p.r.MemoryMiB:
+		return noMemory
+	case p.lockedShort(h, false):
 		return noMemory
 	case p.VCPUs(h)-h.UsedVCPUs < p.r.VCPUs:
 		return noVCPUs

@@ -9,8 +9,6 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-
-	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // Host is what the scheduler knows of one host.

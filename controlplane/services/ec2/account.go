@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -44,7 +45,7 @@ var accountAttributes = []accountAttribute{
 
 func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountAttributesRequest) (*gen.DescribeAccountAttributesResult, error) {
 	for _, name := range in.AttributeNames {
-		if !slices.ContainsFunc(accountAttributes, func(at accountAttribute) bool { return at.name == name }) {
+		if name != model.TagDevices && !slices.ContainsFunc(accountAttributes, func(at accountAttribute) bool { return at.name == name }) {
 			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attributeName is invalid. Unknown attribute.", apierr.Clip(name))
 		}
 	}
@@ -56,6 +57,9 @@ func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountA
 				AttributeValues: []*gen.AccountAttributeValue{{AttributeValue: new(at.value(a, c))}},
 			})
 		}
+	}
+	if slices.Contains(in.AttributeNames, model.TagDevices) { // only on request, because EC2 lacks it
+		out.AccountAttributes = append(out.AccountAttributes, grantedDevices(c))
 	}
 	return out, nil
 }

@@ -102,6 +102,10 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	if err != nil {
 		return nil, err
 	}
+	if len(instanceType.Devices) > 0 {
+		return nil, apierr.New("Unsupported", "Capacity Reservations do not support the instance type %s, because they cannot hold its "+
+			"GPUs or other host devices. Use a Dedicated Host, or ask the operator of this cloud to grant you a device.", instanceType.Name)
+	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "capacity-reservation")
 	if err != nil {
 		return nil, err

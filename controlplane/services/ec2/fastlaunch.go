@@ -46,7 +46,7 @@ func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
-		!l.cpu.IsDefault() {
+		len(l.devices) > 0 || !l.cpu.IsDefault() {
 		return ""
 	}
 	return f.ID
@@ -105,6 +105,9 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 	case image.TPM != "" || volumes[0].encrypts(c):
 		return nil, apierr.New("UnsupportedOperation",
 			"Fast launch does not support images with a TPM or an encrypted root volume, because the instances would share their keys.")
+	case len(t.Devices) > 0:
+		return nil, apierr.New("UnsupportedOperation",
+			"Fast launch does not support the instance type %s, because the state of its host devices cannot be saved.", t.Name)
 	case t.Arch != image.Arch || t.MemoryMiB > maxFastLaunchMiB || t.Store.Disks > 0:
 		return nil, apierr.New("UnsupportedOperation",
 			"Fast launch does not support the instance type %s. "+

@@ -16,7 +16,7 @@ const maxHibernatedMiB = 150 << 10
 
 // hibernates reports whether instances of a type can. An instance store would be empty under a guest that has it mounted.
 func (t *InstanceType) hibernates() bool {
-	return t.MemoryMiB <= maxHibernatedMiB && t.Store.Disks == 0
+	return t.MemoryMiB <= maxHibernatedMiB && t.Store.Disks == 0 && len(t.Devices) == 0
 }
 
 func (l *launch) hibernation() bool {
@@ -27,7 +27,7 @@ func (l *launch) hibernation() bool {
 func checkFeatures(c *action.Call, t *InstanceType, hibernation bool) error {
 	switch {
 	case hibernation && !t.hibernates():
-		return apierr.New("UnsupportedHibernationConfiguration", "The instance type %s does not support hibernation. Choose one with at most %d GiB of memory and no instance store.", t.Name, maxHibernatedMiB>>10)
+		return apierr.New("UnsupportedHibernationConfiguration", "The instance type %s does not support hibernation. Choose one with at most %d GiB of memory, no instance store and no GPU or other host device.", t.Name, maxHibernatedMiB>>10)
 	case (hibernation || t.Store.Disks > 0) && !c.Knows(4):
 		return store.ErrUpgrading
 	}

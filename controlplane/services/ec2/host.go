@@ -92,6 +92,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), scheduler.Request{
 		Account: c.Account, Zones: []string{zone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: scheduler.Whole,
+		Devices: instanceType.deviceNeeds(),
 	})
 	if len(place.Assignments) == 0 {
 		return nil, apierr.WithStatus(500, "InsufficientHostCapacity", "There is not enough capacity to fulfill your Dedicated Host request.").Because(why.String())

@@ -108,12 +108,15 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	}
 	next := *i
 	next.Store, next.CPU = instanceType.Store, instanceType.fitCPU(i.CPU)
+	if err := a.devicesToStart(c, &next, instanceType); err != nil {
+		return err
+	}
 	if err := a.spotAgain(c, &next, instanceType); err != nil {
 		return err
 	}
 	assignment, err := a.placeStart(c, &next, instanceType)
 	if err != nil {
-		return err
+		return withDeviceAdvice(c, err, next.Devices, []string{i.Zone})
 	}
 	if assignment.Reservation == "" {
 		if err := a.moreVCPUs(c, instanceType.Name, instanceType.VCPUs); err != nil {
@@ -143,6 +146,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	if err != nil {
 		return scheduler.Assignment{}, err
 	}
+	request.Devices = i.Devices
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
 	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToWake(c, i)
 	place, why := a.placeNearVolumes(c, i, request)
@@ -195,6 +199,8 @@ func (a *API) stopInstances(c *action.Call, in *gen.StopInstancesRequest) (*gen.
 			return apierr.New("IncorrectInstanceState", "Instance '%s' cannot be stopped as it has never reached the 'running' state.", i.ID)
 		case ptr.Val(in.Hibernate) && !i.Hibernation:
 			return apierr.New("UnsupportedHibernationConfiguration", "The instance '%s' is not enabled for hibernation. Launch it with HibernationOptions.Configured.", i.ID)
+		case ptr.Val(in.Hibernate) && len(i.Devices) > 0:
+			return checkDeviceUse(true, false)
 		case ptr.Val(in.Hibernate) && i.Effective() == model.WantRunning && !settledGuest(c, i):
 			return apierr.New("IncorrectInstanceState", "The instance '%s' is not ready to hibernate: it is starting or moving, or a device is being attached or detached. Try again in a moment.", i.ID)
 		case i.Spot.Request != "" && !ptr.Val(store.SpotRequests.Get(c, i.Spot.Request)).Persistent:

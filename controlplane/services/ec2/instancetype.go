@@ -83,13 +83,19 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"reboot-migration-support":                                alwaysType("unsupported"),
 	"supported-boot-mode":                                     bootModes,
 	"supported-root-device-type":                              alwaysType("ebs"),
-	"supported-usage-class":                                   func(*InstanceType) []string { return []string{"on-demand", "spot"} },
+	"supported-usage-class":                                   usageClasses,
 	"supported-virtualization-type":                           alwaysType("hvm"),
 	"vcpu-info.default-cores":                                 number((*InstanceType).cores),
 	"vcpu-info.default-threads-per-core":                      number(func(t *InstanceType) int { return t.ThreadsPer }),
 	"vcpu-info.default-vcpus":                                 number(func(t *InstanceType) int { return t.VCPUs }),
 	"vcpu-info.valid-cores":                                   number((*InstanceType).cores),
 	"vcpu-info.valid-threads-per-core":                        number(func(t *InstanceType) int { return t.ThreadsPer }),
+
+	"gpu-info.gpus.count":                   withGPU(number((*InstanceType).gpus)),
+	"gpu-info.gpus.manufacturer":            withGPU(func(t *InstanceType) []string { return resource.StringValue(t.GPU.Manufacturer) }),
+	"gpu-info.gpus.memory-info.size-in-mib": withGPU(number(func(t *InstanceType) int { return t.GPU.MemoryMiB })),
+	"gpu-info.gpus.name":                    withGPU(func(t *InstanceType) []string { return resource.StringValue(t.GPU.Name) }),
+	"gpu-info.total-gpu-memory-in-mib":      withGPU(number((*InstanceType).gpuMemoryMiB)),
 
 	"instance-storage-info.disk.count":             withStore(number(func(t *InstanceType) int { return t.Store.Disks })),
 	"instance-storage-info.disk.size-in-gb":        withStore(number(func(t *InstanceType) int { return t.Store.SizeGB })),
@@ -201,7 +207,7 @@ func (a *API) describeInstanceTypes(c *action.Call, in *gen.DescribeInstanceType
 func toType(t *InstanceType) *gen.InstanceTypeInfo {
 	return &gen.InstanceTypeInfo{
 		InstanceType: &t.Name, CurrentGeneration: new(!t.Previous), FreeTierEligible: &t.FreeTier,
-		SupportedUsageClasses:    []string{"on-demand", "spot"},
+		SupportedUsageClasses:    usageClasses(t),
 		SupportedRootDeviceTypes: []string{"ebs"}, SupportedVirtualizationTypes: []string{"hvm"},
 		BareMetal: new(false), Hypervisor: new(hypervisorName(t)),
 		ProcessorInfo:            &gen.ProcessorInfo{SupportedArchitectures: []string{t.Arch}, SustainedClockSpeedInGhz: &t.ClockGHz, Manufacturer: &t.Manufacturer},
@@ -209,6 +215,7 @@ func toType(t *InstanceType) *gen.InstanceTypeInfo {
 		MemoryInfo:               &gen.MemoryInfo{SizeInMiB: new(int64(t.MemoryMiB))},
 		InstanceStorageSupported: new(t.Store.Disks > 0),
 		InstanceStorageInfo:      toStore(t),
+		GpuInfo:                  toGPU(t),
 		EbsInfo:                  toEBS(t),
 		NetworkInfo:              toNetwork(t),
 		PlacementGroupInfo:       &gen.PlacementGroupInfo{SupportedStrategies: []string{groupCluster, groupPartition, groupSpread}},

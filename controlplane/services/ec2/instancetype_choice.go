@@ -75,7 +75,7 @@ func (x typeChooser) Matching(c *action.Call, launch *gen.RunInstancesRequest, q
 		return nil, err
 	}
 	types := x.api.deps.Types.including(c, q.AllowedInstanceTypes)
-	types = slices.DeleteFunc(types, func(t *InstanceType) bool { return !t.canRun(in, image) || !t.meets(q) })
+	types = slices.DeleteFunc(types, func(t *InstanceType) bool { return !t.canRun(in, image) || !t.meets(q) || t.wastesDevices(q) })
 	slices.SortStableFunc(types, func(s, t *InstanceType) int { return cmp.Compare(priceAt(1, s.size()), priceAt(1, t.size())) })
 	names := make([]string, len(types))
 	for n, t := range types {

@@ -79,8 +79,7 @@ func (t *InstanceType) performsLike(references []*gen.PerformanceFactorReference
 	})
 }
 
-// meets reports whether a type has what is required. There are no accelerators, bare
-// metal nor prices here: who requires those gets nothing, and bounds on prices leave nothing out.
+// meets reports whether a type has what is required. No type is bare metal, and bounds on prices are ignored.
 func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 	memory := float64(t.MemoryMiB) / 1024 / float64(t.VCPUs)
 	switch {
@@ -106,14 +105,12 @@ func (t *InstanceType) meets(q *gen.InstanceRequirementsRequest) bool {
 		return false
 	case t.Store.Disks > 0 && len(q.LocalStorageTypes) > 0 && !slices.Contains(q.LocalStorageTypes, "ssd"):
 		return false
-	case ptr.Val(q.RequireHibernateSupport) && !t.hibernates(), q.AcceleratorCount != nil && ptr.Val(q.AcceleratorCount.Min) > 0:
-		return false
-	case ptr.Val(ptr.Val(q.AcceleratorTotalMemoryMiB).Min) > 0, ptr.Val(q.RequireEncryptionInTransit):
+	case ptr.Val(q.RequireHibernateSupport) && !t.hibernates(), ptr.Val(q.RequireEncryptionInTransit):
 		return false
 	case !t.performsLike(ptr.Val(ptr.Val(q.BaselinePerformanceFactors).Cpu).References):
 		return false
 	}
-	return len(q.AcceleratorTypes)+len(q.AcceleratorNames)+len(q.AcceleratorManufacturers) == 0
+	return t.meetsAccelerators(q)
 }
 
 func (a *API) typesFromRequirements(c *action.Call, in *gen.GetInstanceTypesFromInstanceRequirementsRequest) (*gen.GetInstanceTypesFromInstanceRequirementsResult, error) {

@@ -38,6 +38,9 @@ type InstanceType struct {
 	EBS          EBSRate `json:"ebs"`
 
 	Store model.InstanceStore `json:"instance_store"`
+
+	Devices map[string]int `json:"devices"` // host devices of each instance, by class
+	GPU     GPU            `json:"gpu"`
 }
 
 // EBSRate is what a type may move to and from volumes, in megabits and operations a
@@ -100,7 +103,7 @@ func (t *TypeTable) usual(arch string) (best *InstanceType) {
 		return it
 	}
 	for _, it := range t.All() {
-		if it.Arch != arch || it.MemoryMiB < mib {
+		if it.Arch != arch || it.MemoryMiB < mib || len(it.Devices) > 0 {
 			continue
 		}
 		if best == nil {
@@ -133,6 +136,9 @@ func (t *TypeTable) Add(it InstanceType) error {
 		return fmt.Errorf("instance type %s: arch %q: expected x86_64 or arm64", it.Name, it.Arch)
 	case it.Accel != "" && it.Accel != "kvm" && it.Accel != "tcg":
 		return fmt.Errorf("instance type %s: acceleration %q: expected kvm or tcg, or omit it to allow either", it.Name, it.Accel)
+	}
+	if err := it.checkDevices(); err != nil {
+		return fmt.Errorf("instance type %s: %w", it.Name, err)
 	}
 	if t.types == nil {
 		t.types = map[string]*InstanceType{}

@@ -60,6 +60,7 @@ type launch struct {
 	zones        []string
 	tags         map[string]model.Tags
 	metadata     model.MetadataOptions
+	devices      []model.DeviceNeed
 	credits      string
 	cpu          model.CPUOptions
 	place        model.Placement
@@ -244,7 +245,10 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.place, err = a.resolvePlacement(c, l); err != nil {
 		return nil, err
 	}
-	return l, a.resolveMarket(c, l)
+	if err := a.resolveMarket(c, l); err != nil {
+		return nil, err
+	}
+	return l, l.resolveDevices(c)
 }
 
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.
@@ -276,6 +280,9 @@ func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error)
 // placeLaunch decides how many instances there are to be, in which zone, on which
 // hosts. The number is one decision: what hosts and subnet both have room for.
 func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
+	if err := l.resolveDevices(c); err != nil {
+		return scheduler.Placement{}, err
+	}
 	least := int(*l.in.MinCount)
 	most, err := a.affordable(c, l, least, int(*l.in.MaxCount))
 	if err != nil {
@@ -303,6 +310,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
 	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
+	if request.Devices = l.devices; len(l.devices) > 0 {
+		request.Features = append(request.Features, model.FeatureHostDevices)
+	}
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -316,7 +326,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
 	if len(place.Assignments) == 0 {
-		return place, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), near)
+		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), near), l.devices, zones)
 	}
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
 		place.Assignments = place.Assignments[:free]
@@ -350,7 +360,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		NoAPIStop:      ptr.Val(l.in.DisableApiStop), NoAPITerminate: ptr.Val(l.in.DisableApiTermination),
 		EBSOptimized: ptr.Val(l.in.EbsOptimized), Monitoring: l.in.Monitoring != nil && ptr.Val(l.in.Monitoring.Enabled),
 		ClientToken: ptr.Val(l.in.ClientToken), LaunchTime: now, Created: now, Tags: l.tags["instance"].Clone(),
-		Desired: model.WantRunning, DesiredAt: now, Epoch: 1,
+		Desired: model.WantRunning, DesiredAt: now, Epoch: 1, Devices: l.devices,
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,

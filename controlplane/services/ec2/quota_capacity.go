@@ -87,7 +87,7 @@ func quotaGiB(kind string) quota.Quota {
 }
 
 func capacityQuotas() []quota.Quota {
-	out := []quota.Quota{quotaSnapshots, quotaHosts}
+	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices}
 	for i := range vcpuClasses {
 		out = append(out, vcpuClasses[i].quota())
 	}
@@ -152,7 +152,7 @@ func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error
 			}
 		}
 	}
-	return most, nil
+	return a.withinDeviceQuota(c, l.instanceType, least, most)
 }
 
 // paid drops the places that the account's quota does not allow. Those in its reservations are
@@ -224,6 +224,9 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 	}
 	if kind, ok := strings.CutPrefix(q.Name, "gib-"); ok {
 		return store.VolumeGiB(r, account, region, kind), true
+	}
+	if q.Name == quotaDevices.Name {
+		return devicesInUse(r, types, account, region), true
 	}
 	if q.Name == quotaSnapshots.Name {
 		return store.Snapshots.Count(r, "owner", store.Key(account, region)), true

@@ -1,0 +1,196 @@
+package ec2
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// This file resolves the host devices that a launch or a start asks for, by the instance's type and by its tag.
+
+// quotaDevices counts the devices of instance types. Granted devices need no quota.
+var quotaDevices = quota.Quota{
+	Name: "devices-per-region", Default: 0, Error: "InstanceLimitExceeded", Noun: "host devices", AWS: "ec2",
+	Title: "GPUs and other host devices of running instances per Region", Capacity: true,
+}
+
+// resolveDevices sets the devices of a launch. Fleets add tags to a resolved launch, so placement calls it again.
+func (l *launch) resolveDevices(c *action.Call) (err error) {
+	if l.devices, err = deviceNeeds(c, l.instanceType, l.tags["instance"], ""); err != nil || len(l.devices) == 0 {
+		return err
+	}
+	if l.devices[0].Granted && *l.in.MinCount > 1 {
+		return apierr.New("InvalidParameterCombination",
+			"The device '%s' in the tag %s can belong to only one instance. Launch one instance.", l.devices[0].Class, model.TagDevices)
+	}
+	return checkDeviceUse(l.hibernation(), l.spot != nil)
+}
+
+// devicesToStart sets the devices of a stopped instance's next boot.
+func (a *API) devicesToStart(c *action.Call, next *model.Instance, t *InstanceType) (err error) {
+	if next.Devices, err = deviceNeeds(c, t, next.Tags, next.ID); err != nil || len(next.Devices) == 0 {
+		return err
+	}
+	if err := checkDeviceUse(next.HasSavedGuest(), next.Spot.Request != ""); err != nil {
+		return err
+	}
+	next.Memory = "" // the template of a fast launch has no devices
+	_, err = a.withinDeviceQuota(c, t, 1, 1)
+	return err
+}
+
+// checkDeviceUse refuses what an instance with devices cannot do. A Spot guest could keep a device from the On-Demand
+// instances that need it, because only memory and vCPUs are reclaimed.
+func checkDeviceUse(hibernation, spot bool) error {
+	switch {
+	case hibernation:
+		return apierr.New("UnsupportedHibernationConfiguration",
+			"An instance with host devices cannot hibernate or resume, because the state of a device cannot be saved. "+
+				"Do not use hibernation, or remove the tag %s and choose an instance type without devices.", model.TagDevices)
+	case spot:
+		return apierr.New("Unsupported", "Spot Instances cannot have GPUs or other host devices. Launch an On-Demand Instance.")
+	}
+	return nil
+}
+
+// deviceNeeds returns what an instance's tag and type ask for, in that order. The instance is empty for a launch.
+func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance string) (needs []model.DeviceNeed, err error) {
+	names := model.DevicesInTag(tags)
+	switch n := len(names) + t.deviceCount(); {
+	case n == 0:
+		return nil, nil
+	case !c.Knows(lifecycle.DeviceSchema):
+		return nil, store.ErrUpgrading
+	case n > model.MaxDevices:
+		return nil, apierr.New("InvalidParameterValue", "The instance would have %d host devices; the limit is %d.", n, model.MaxDevices)
+	}
+	host := ""
+	for _, name := range names {
+		d := store.Devices.First(c, "grant", store.Key(c.Account, name))
+		if err := checkGranted(c, d, name, instance); err != nil {
+			return nil, err
+		}
+		if host = cmp.Or(host, d.Host); host != d.Host {
+			return nil, apierr.New("InvalidParameterCombination",
+				"The devices '%s' and '%s' are in different hosts, so one instance cannot have both.", names[0], name)
+		}
+		needs = append(needs, model.DeviceNeed{Class: name, Count: 1, Granted: true})
+	}
+	return append(needs, t.deviceNeeds()...), nil
+}
+
+// checkGranted refuses a granted device that an instance cannot have now. The device is nil if the account has no such grant.
+func checkGranted(c *action.Call, d *model.Device, name, instance string) error {
+	if d == nil || !inRegion(c, d) {
+		return apierr.New("InvalidParameterValue", "The device '%s' in the tag %s is not granted to your account in %s. "+
+			"Ask the operator of this cloud to grant it.", apierr.Clip(name), model.TagDevices, c.Region)
+	}
+	keeper := lifecycle.DeviceKeeper(c, d)
+	if keeper == "" || keeper == instance {
+		return nil
+	}
+	if i := store.Instances.Get(c, keeper); i == nil || i.Account != c.Account { // an adopted guest from before the grant
+		return apierr.New("IncorrectState", "The device '%s' is in use. Ask the operator of this cloud.", name)
+	}
+	return apierr.New("IncorrectState", "The device '%s' belongs to the instance '%s'. "+
+		"Terminate that instance, or stop it and remove the device from its tag %s.", name, keeper, model.TagDevices)
+}
+
+func inRegion(c *action.Call, d *model.Device) bool {
+	h := store.Hosts.Get(c, d.Host)
+	return h != nil && h.Region == c.Region
+}
+
+// withDeviceAdvice adds to a refused placement which devices it needed.
+func withDeviceAdvice(c *action.Call, err error, needs []model.DeviceNeed, zones []string) error {
+	e, ok := errors.AsType[*apierr.Error](err)
+	if !ok || len(needs) == 0 || !strings.HasPrefix(e.Code, "Insufficient") {
+		return err
+	}
+	out := *e
+	out.Message += " " + deviceAdvice(c, needs, zones)
+	return &out
+}
+
+// deviceAdvice does not say whether a device is busy or its host is full, because that depends on other accounts.
+func deviceAdvice(c *action.Call, needs []model.DeviceNeed, zones []string) string {
+	var wanted []string
+	for _, need := range needs {
+		if !need.Granted {
+			if !classInZones(c, need.Class, zones) {
+				return fmt.Sprintf("No host there has a device of the class '%s'. Choose another zone, or ask the operator of this cloud.", need.Class)
+			}
+			wanted = append(wanted, fmt.Sprintf("%d free of the device class '%s'", need.Count, need.Class))
+			continue
+		}
+		d := store.Devices.First(c, "grant", store.Key(c.Account, need.Class))
+		switch h := store.Hosts.Get(c, d.Host); {
+		case !slices.Contains(zones, h.Zone):
+			return fmt.Sprintf("The device '%s' is in %s.", d.Class, h.Zone)
+		case d.Fault != "" || d.Disabled || !h.Up:
+			return fmt.Sprintf("The device '%s' is out of service. Ask the operator of this cloud.", d.Class)
+		}
+		wanted = append(wanted, fmt.Sprintf("the device '%s'", d.Class))
+	}
+	return "Each instance needs a host with capacity and " + strings.Join(wanted, " and ") + "."
+}
+
+// classInZones reports whether a host in one of the zones has a device that instance types can ask for.
+func classInZones(c *action.Call, class string, zones []string) bool {
+	for d := range store.Devices.By(c, "class", class) {
+		if h := store.Hosts.Get(c, d.Host); d.Grant == "" && h != nil && h.Region == c.Region && slices.Contains(zones, h.Zone) {
+			return true
+		}
+	}
+	return false
+}
+
+// devicesInUse counts the devices that an account's running instances have through their types.
+func devicesInUse(r store.Reader, types *TypeTable, account, region string) (n int) {
+	for i, instances := range store.RunningTypes(r, account, region) {
+		if t := types.Get(i.Type); t != nil {
+			n += instances * t.deviceCount()
+			continue
+		}
+		for _, need := range i.Devices { // the type is no longer offered
+			if !need.Granted {
+				n += instances * need.Count
+			}
+		}
+	}
+	return n
+}
+
+// withinDeviceQuota returns how many of the requested instances the caller's device quota allows.
+func (a *API) withinDeviceQuota(c *action.Call, t *InstanceType, least, most int) (int, error) {
+	if len(t.Devices) == 0 {
+		return most, nil
+	}
+	limit := a.cloud.Limit(c, quotaDevices)
+	if most = min(most, (limit-devicesInUse(c, a.deps.Types, c.Account, c.Region))/t.deviceCount()); most < least {
+		return 0, apierr.New(quotaDevices.Error, "The instance type %s has GPUs or other host devices, and the request exceeds your limit of %d "+
+			"such devices (quota %s). Request an increase through Service Quotas, or ask the operator of this cloud.", t.Name, limit, quotaDevices.Name)
+	}
+	return most, nil
+}
+
+// grantedDevices is the account attribute model.TagDevices: the names that the caller's instances can have in that tag.
+func grantedDevices(c *action.Call) *gen.AccountAttribute {
+	out := &gen.AccountAttribute{AttributeName: new(model.TagDevices), AttributeValues: []*gen.AccountAttributeValue{}}
+	for d := range store.Devices.Prefix(c, "grant", store.Key(c.Account, "")) {
+		if inRegion(c, d) {
+			out.AttributeValues = append(out.AttributeValues, &gen.AccountAttributeValue{AttributeValue: &d.Class})
+		}
+	}
+	return out
+}
