@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"strings"
@@ -63,7 +62,7 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 	}
 	defer discard(tmp)
 	crashpoint("write")
-	if _, err := io.Copy(tmp, &contextReader{ctx, from}); err != nil {
+	if err := writeSparse(tmp, &contextReader{ctx, from}); err != nil {
 		return "", full(s.volumeDir(), err)
 	}
 	err = commitNew(tmp, path, 0o600)

@@ -26,7 +26,7 @@ func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
 	}
 	for name, extension := range map[string]string{FileVariables: variablesExtension, FileTPM: tpmExtension} {
 		if b, ok := files[name]; ok {
-			if err := atomicfile.Write(beside(path, extension), b, 0o600); err != nil {
+			if err := s.replaceSparse(beside(path, extension), b); err != nil {
 				return full(s.volumeDir(), err)
 			}
 		}

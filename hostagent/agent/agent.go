@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/metrics"
+	"github.com/micacloud/mica/internal/cpuarch"
 
 	"github.com/micacloud/mica/hostagent/blockserver"
 	"github.com/micacloud/mica/hostagent/boot"
@@ -206,6 +207,7 @@ func New(cfg Config) (*Agent, error) {
 		}
 	}
 	a := &Agent{cfg: cfg, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
+	a.builds.Arch = cpuarch.Arch(cfg.Arch)
 	var err error
 	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
 	if err != nil {

@@ -221,6 +221,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images != nil && c.Images.HasCeph() {
 		hello.Features = append(hello.Features, "ceph")
 	}
+	hello.Features = featuresOfArch(c.Arch, hello.Features)
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err
 	}

@@ -31,7 +31,8 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	}
 	volume, builds := b.GetRootVolume(), v.a.builds.Builds(slices.Contains(b.GetFirmware(), firmware.SecureBoot))
 	if len(builds) == 0 {
-		return nil, noFirmware("UEFI firmware is not installed: install the ovmf package (edk2-ovmf on Fedora)")
+		debian, fedora := v.a.builds.Arch.FirmwarePackages()
+		return nil, noFirmware(fmt.Sprintf("UEFI firmware is not installed: install the %s package (%s on Fedora)", debian, fedora))
 	}
 	path, size, err := v.a.cfg.Images.Variables(volume)
 	if errors.Is(err, imagestore.ErrNotFound) {
@@ -71,7 +72,7 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 		if at := slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Secure }); at >= 0 && uefivars.HasPlatformKey(all) {
 			template, size = builds[at].Variables, builds[at].Size
 		}
-		if template, err = begin(template, all); err != nil {
+		if template, err = begin(v.a.builds.Formatted(template), all); err != nil {
 			return "", 0, noFirmware(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
 		}
 		defer os.Remove(template)

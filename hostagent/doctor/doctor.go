@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
 // Status is the outcome of a check.
@@ -44,8 +45,10 @@ type Config struct {
 	RunDir  string // a Mica that runs here already may hold the ports
 	Prefix  string // of host-global names; default "mica"
 
-	QEMU  string     // default qemu-system-x86_64
-	Accel accel.Mode // default accel.Auto
+	Arch  cpuarch.Arch // of guests; default the machine's
+	Cores string       // the setting for cores.Choose
+	QEMU  string       // default the usual name for Arch
+	Accel accel.Mode   // default accel.Auto
 	// AccelCache is where a slow measurement is remembered; empty for nowhere.
 	AccelCache string
 
@@ -72,7 +75,7 @@ func Run(ctx context.Context, cfg Config) []Check {
 func run(ctx context.Context, cfg Config, h *host) []Check {
 	cfg.setDefaults()
 	checks := []func(context.Context, Config) Check{
-		h.privileges, h.owner, h.acceleration, h.kvmGroup, h.qemu, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
+		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.forwardPolicy, h.otherFirewalls,
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
@@ -115,9 +118,6 @@ func (h *host) server(_ context.Context, cfg Config) Check {
 func (c *Config) setDefaults() {
 	if c.Prefix == "" {
 		c.Prefix = "mica"
-	}
-	if c.QEMU == "" {
-		c.QEMU = "qemu-system-x86_64"
 	}
 	if c.Accel == "" {
 		c.Accel = accel.Auto

@@ -33,17 +33,20 @@ func (h *host) acceleration(ctx context.Context, cfg Config) Check {
 	switch {
 	case err != nil:
 		c.Status, c.Detail, c.Fix = Fail, err.Error(), "start with --accel auto, or repair KVM"
+	case !cfg.arch().IsNative():
+		c.Status, c.Detail = Warn, "guests of another architecture are emulated, which is about ten times slower and does not isolate them from the host"
+		c.Fix = fmt.Sprintf("use --guest-arch only for tests, and run other %s guests on an %[1]s machine", cfg.arch())
 	case r.Degraded && r.Accel == accel.KVM:
 		c.Status, c.Detail, c.Fix = Warn, r.Reason, "check the load of this host; if KVM stays slow, start with --accel tcg"
 	case r.Degraded:
 		c.Status, c.Detail = Fail, r.Reason
-		c.Fix = "modprobe kvm_intel or kvm_amd, check the firmware settings, and restart Mica; or accept emulation with --accel tcg"
+		c.Fix = loadKVM(cfg.arch()) + ", check the firmware settings, and restart Mica; or accept emulation with --accel tcg"
 	case r.Accel == accel.KVM:
 		c.Status, c.Detail = Pass, r.Reason
 	default:
 		c.Status, c.Detail = Warn, r.Reason+"; guests run correctly, but about ten times slower"
 		c.Fix = "use a machine with hardware virtualization and enable it in the firmware " +
-			"(for a virtual machine, enable nested virtualization on its host); then modprobe kvm_intel or kvm_amd"
+			"(for a virtual machine, enable nested virtualization on its host); then " + loadKVM(cfg.arch())
 	}
 	c.Detail += nestedNote(cfg)
 	return c
@@ -111,7 +114,8 @@ var (
 )
 
 func (h *host) qemu(ctx context.Context, cfg Config) Check {
-	return h.program(ctx, Check{Name: "qemu", Fix: "apt-get install qemu-system-x86"}, wantQEMU, accel.Program(cfg.QEMU), "--version")
+	c := Check{Name: "qemu", Fix: "apt-get install " + cfg.arch().EmulatorPackage()}
+	return h.program(ctx, c, wantQEMU, accel.Program(cfg.arch(), cfg.QEMU), "--version")
 }
 
 func (h *host) qemuImg(ctx context.Context, _ Config) Check {

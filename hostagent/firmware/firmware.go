@@ -8,11 +8,15 @@ package firmware
 
 import (
 	"encoding/json"
+	"io"
 	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
+
+	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/uefivars"
 )
 
 // What guests can have beside a BIOS, as agent.proto names it.
@@ -34,7 +38,8 @@ type Build struct {
 
 // Host is where to look.
 type Host struct {
-	Root string // of the file system; empty is the real one
+	Root string       // of the file system; empty is the real one
+	Arch cpuarch.Arch // of the guests
 }
 
 // Kinds returns what guests can have here beside a BIOS, sorted.
@@ -73,6 +78,33 @@ func (h Host) Builds(secure bool) []Build {
 		}
 	}
 	return append(plain, smm...)
+}
+
+// Formatted returns a file that has the layout of template's variable store, to write other variables into. That is template
+// itself, unless it is blank: Debian's firmware for arm64 formats its store at the first boot. The build with enrolled keys
+// comes with a formatted store.
+func (h Host) Formatted(template string) string {
+	info, err := os.Stat(template)
+	if err != nil || !blank(template) {
+		return template
+	}
+	for _, b := range h.Builds(true) {
+		if b.Size == info.Size() && !blank(b.Variables) {
+			return b.Variables
+		}
+	}
+	return template
+}
+
+func blank(path string) bool {
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	head := make([]byte, uefivars.HeadSize)
+	_, err = io.ReadFull(f, head)
+	return err == nil && uefivars.Blank(head)
 }
 
 // description is a file of a firmware's package, as far as it matters here.
@@ -121,7 +153,7 @@ func (h Host) descriptions() []description {
 // files of their own, and raw, as the guest writes the latter.
 func (h Host) build(d description) (Build, bool) {
 	m := d.Mapping
-	if !slices.Contains(d.Interfaces, "uefi") || m.Device != "flash" || m.Mode != "" && m.Mode != "split" || m.Executable.Format != "raw" || m.Variables.Format != "raw" || !d.suits() {
+	if !slices.Contains(d.Interfaces, "uefi") || m.Device != "flash" || m.Mode != "" && m.Mode != "split" || m.Executable.Format != "raw" || m.Variables.Format != "raw" || !d.suits(h.Arch) {
 		return Build{}, false
 	}
 	b := Build{Code: filepath.Join(h.Root+"/", m.Executable.Name), Variables: filepath.Join(h.Root+"/", m.Variables.Name), SMM: slices.Contains(d.Features, "requires-smm"), Secure: slices.Contains(d.Features, "secure-boot")}
@@ -138,10 +170,10 @@ func (h Host) build(d description) (Build, bool) {
 }
 
 // suits reports whether the build is for the machine that guests see.
-func (d *description) suits() bool {
+func (d *description) suits(arch cpuarch.Arch) bool {
 	for _, t := range d.Targets {
 		for _, pattern := range t.Machines {
-			if ok, _ := path.Match(pattern, "pc-q35-9.9"); ok && t.Arch == "x86_64" {
+			if ok, _ := path.Match(pattern, arch.MachinePrefix()+"9.9"); ok && t.Arch == arch.QEMU() {
 				return true
 			}
 		}

@@ -4,9 +4,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/uefivars"
 )
 
 // put makes a file of a host.
@@ -69,5 +74,34 @@ func TestBuilds(t *testing.T) {
 	h.put(t, "usr/bin/swtpm_setup", "")
 	if diff := cmp.Diff([]string{SecureBoot, TPM, UEFI, Variables}, h.Kinds()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+// Debian's firmware for arm64 comes with a blank variable store, into which an image's variables cannot be written.
+func TestARM64Firmware(t *testing.T) {
+	testkit.Long(t, testkit.GroupHardware) // that group installs the firmware
+	h := Host{Arch: cpuarch.ARM64}
+	builds := h.Builds(false)
+	if len(builds) == 0 || builds[0].SMM || builds[0].Size != 64<<20 {
+		t.Fatalf("the builds for arm64 are %+v; is qemu-efi-aarch64 installed?", builds)
+	}
+	if slices.Contains(Host{}.Builds(false), builds[0]) {
+		t.Errorf("%s is also offered to x86-64 guests", builds[0].Code)
+	}
+	flash, err := os.ReadFile(builds[0].Variables)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if all, err := uefivars.ReadFlash(flash); err != nil || len(all) > 0 {
+		t.Errorf("a new guest has the variables %v: %v", all, err)
+	}
+	if flash, err = os.ReadFile(h.Formatted(builds[0].Variables)); err == nil {
+		flash, err = uefivars.WriteFlash(flash, []uefivars.Variable{{Name: "Kept", Attributes: uefivars.NonVolatile, Data: []byte("x")}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if all, err := uefivars.ReadFlash(flash); err != nil || len(all) != 1 || all[0].Name != "Kept" {
+		t.Errorf("read back %v: %v", all, err)
 	}
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/hostagent/hypervisor/cores"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/serverlink"
@@ -148,7 +149,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 		return nil, err
 	}
 	base := agent.Config{
-		Name: name, Arch: Arch(), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
+		Name: name, Arch: string(cfg.guestArch()), Version: Version, Servers: l.servers, Dial: l.dial, Found: l.found, Removed: l.removed, FetchImage: l.fetch, HostID: l.id, Log: log, HypervisorName: cfg.Hypervisor,
 		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, Repository: cfg.Snapshots,
 		Settings: hostnet.Settings{
 			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
@@ -175,6 +176,9 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	var host hypervisor.Host
 	if base.Accel, host, err = guestHost(ctx, cfg, log); err != nil {
 		return nil, err
+	}
+	if base.Accel == hypervisor.KVM {
+		base.VCPUs = cmp.Or(useCores(&host, cores.Kinds(""), cfg.GuestCores, log), base.VCPUs)
 	}
 	base.CPU = host.CPU
 	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
@@ -214,7 +218,7 @@ func openImages(cfg *Config) (*imagestore.Store, error) {
 
 // guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
 func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
-	host := hypervisor.Host{Nested: cfg.Nested}
+	host := hypervisor.Host{Arch: cfg.guestArch(), Nested: cfg.Nested}
 	if cfg.Emulator != "" {
 		path, err := exec.LookPath(cfg.Emulator)
 		if err == nil {
@@ -224,7 +228,7 @@ func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.A
 			return "", host, fmt.Errorf("emulator: %w; specify the path of a QEMU binary, or omit the setting", err)
 		}
 	}
-	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, accel.Mode(cfg.Accel))
+	result, err := accel.Cached(ctx, filepath.Join(cfg.DataDir, "agent", "accel"), cfg.Emulator, cfg.accelMode())
 	if err != nil {
 		return "", host, fmt.Errorf("acceleration: %w", err)
 	}

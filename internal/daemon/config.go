@@ -56,6 +56,8 @@ type Config struct {
 	Hypervisor  string  `flag:"hypervisor"`
 	LibvirtURI  string  `flag:"libvirt-socket"`
 	Accel       string  `flag:"accel"`
+	GuestArch   string  `flag:"guest-arch"`
+	GuestCores  string  `flag:"guest-cores"`
 	Emulator    string  `flag:"emulator"`
 	Nested      bool    `flag:"nested-virtualization"`
 	PublicPool  string  `flag:"public-pool"`

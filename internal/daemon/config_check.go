@@ -121,6 +121,7 @@ func (c *Config) checkHost() error {
 	return cmp.Or(
 		c.require(c.Hypervisor == "libvirt" || c.Hypervisor == "sim", "hypervisor", c.Hypervisor, "libvirt or sim"),
 		c.require(slices.Contains([]string{"auto", "kvm", "tcg"}, c.Accel), "accel", c.Accel, "auto, kvm or tcg"),
+		c.checkArch(),
 		c.require(c.TunnelPort >= 0 && c.TunnelPort <= 65535, "tunnel-port", c.TunnelPort, "a UDP port"),
 		c.require(c.MovePort >= 0 && c.MovePort <= 65535, "migration-port", c.MovePort, "a TCP port, or 0 for none"),
 		c.require(c.SimMemory == "" || sizeErr == nil, "sim-memory", c.SimMemory, "a size such as 512M or 256G"),

@@ -173,6 +173,7 @@ func hostFlags(f *pflag.FlagSet) {
 	f.String("hypervisor", "libvirt", "hypervisor `driver`: libvirt, or sim to simulate hosts and guests")
 	f.String("libvirt-socket", "", "`path` of the libvirt socket (default: the first standard path that exists)")
 	f.String("accel", "auto", "acceleration `mode`: kvm, tcg (software emulation), or auto to use KVM if a test boot succeeds")
+	archFlags(f)
 	f.String("emulator", "", "`path` of the QEMU binary (default: chosen by libvirt)")
 	f.Int("mtu", 0, "MTU of guest networks in `bytes`; 0 means 1500, or the underlay's MTU minus 50 if that is smaller")
 	f.Int("migration-port", 7446, "TCP `port` on the underlay address for incoming live migrations; 0 disables them")

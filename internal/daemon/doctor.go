@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 
 	"github.com/micacloud/mica/hostagent/doctor"
-	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 )
 
 // serverAlone reports whether this machine's data folder is that of `mica server`.
@@ -16,7 +15,8 @@ func (c *Config) serverAlone() bool {
 
 func doctorConfig(cfg *Config) doctor.Config {
 	return doctor.Config{
-		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: accel.Mode(cfg.Accel),
+		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: cfg.accelMode(),
+		Arch: cfg.guestArch(), Cores: cfg.GuestCores,
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
 		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(),
 		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},

@@ -4,18 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"runtime"
 	"strconv"
 	"strings"
 )
-
-// Arch returns this machine's architecture as EC2 names it.
-func Arch() string {
-	if runtime.GOARCH == "arm64" {
-		return "arm64"
-	}
-	return "x86_64"
-}
 
 // hostCPU names this machine's processor by what tells its abilities: vendor, family, model
 // and stepping. It is empty if the kernel does not say.

@@ -44,8 +44,19 @@ func storeIn(flash []byte) ([]byte, error) {
 	return flash[at : at+size : at+size], nil
 }
 
+// HeadSize is how much of a flash Blank needs.
+const HeadSize = 4096
+
+// Blank reports whether the firmware has yet to format a flash.
+func Blank(flash []byte) bool {
+	return len(flash) >= HeadSize && !slices.ContainsFunc(flash[:HeadSize], func(b byte) bool { return b != 0 })
+}
+
 // ReadFlash returns the variables that are in a guest's flash now, in their order.
 func ReadFlash(flash []byte) ([]Variable, error) {
+	if Blank(flash) {
+		return nil, nil
+	}
 	store, err := storeIn(flash)
 	if err != nil {
 		return nil, err

@@ -22,6 +22,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
 // Mode is what the operator asks for, and Accel in a Result what is used.
@@ -41,9 +42,7 @@ const Limit = 3 * time.Second
 // patience is the wall time that each try of the probe may take. The first try warms the cache for the second.
 var patience = []time.Duration{Limit, 5 * Limit}
 
-// usualQEMU is the program's name on most distributions. Red Hat's have it outside of PATH, as rhelQEMU.
-const usualQEMU = "qemu-system-x86_64"
-
+// rhelQEMU is where Red Hat's distributions have QEMU, outside of PATH.
 var rhelQEMU = "/usr/libexec/qemu-kvm" // another in tests
 
 var device = "/dev/kvm" // another in tests
@@ -68,9 +67,11 @@ var (
 	errCPUTime = fmt.Errorf("%w: the probe was stopped after %v of CPU time", ErrTooSlow, Limit)
 )
 
-// Program returns the QEMU to run. qemu is the operator's choice; if it is empty or the usual name, QEMU is looked for.
-func Program(qemu string) string {
-	if qemu = cmp.Or(qemu, usualQEMU); qemu == usualQEMU && lookPath(qemu) == "" && lookPath(rhelQEMU) != "" {
+// Program returns the QEMU to run for guests of an architecture. qemu is the operator's choice; if it is empty or the usual
+// name, QEMU is looked for.
+func Program(arch cpuarch.Arch, qemu string) string {
+	usual := arch.Emulator()
+	if qemu = cmp.Or(qemu, usual); qemu == usual && arch.IsNative() && lookPath(qemu) == "" && lookPath(rhelQEMU) != "" {
 		return rhelQEMU
 	}
 	return qemu
@@ -90,7 +91,7 @@ func Measure(ctx context.Context, qemu string, mode Mode) (Result, error) {
 	err := openable(device)
 	if err == nil {
 		for _, limit := range patience {
-			if took, err = Probe(ctx, Program(qemu), KVM, limit); err == nil {
+			if took, err = Probe(ctx, Program(probeArch, qemu), KVM, limit); err == nil {
 				break
 			}
 		}
@@ -132,18 +133,17 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 		return 0, err
 	}
 	defer os.Remove(disk.Name())
-	_, err = disk.Write(bootSector())
+	machine := probeMachines[probeArch]
+	_, err = disk.Write(machine.image())
 	if err := errors.Join(err, disk.Close()); err != nil {
 		return 0, err
 	}
 	probing, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	cmd := exec.CommandContext(probing, qemu,
-		"-nodefaults", "-no-user-config", "-display", "none", "-no-reboot", "-M", "pc", "-m", "32", "-accel", string(mode),
-		"-device", fmt.Sprintf("isa-debug-exit,iobase=%#x,iosize=1", exitPort),
-		"-drive", "if=ide,format=raw,file="+disk.Name())
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
+	command := machine.command(qemu, mode, disk.Name())
+	cmd := exec.CommandContext(probing, command[0], command[1:]...)
+	var stdout, stderr bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	cmd.WaitDelay = time.Second
 	begin := time.Now()
 	if err := cmd.Start(); err != nil {
@@ -164,7 +164,7 @@ func Probe(ctx context.Context, qemu string, mode Mode, limit time.Duration) (ti
 	switch {
 	case ctx.Err() != nil:
 		return took, context.Cause(ctx)
-	case exited && exit.ExitCode() == exitStatus:
+	case machine.finished(cmd.ProcessState.ExitCode(), stdout.String()):
 		return took, nil
 	case usedUp.Load():
 		return took, errCPUTime
@@ -214,7 +214,7 @@ type cache struct {
 // A probe that ran out of CPU time is not repeated until the host boots, or QEMU or /dev/kvm changes. No other failure is
 // remembered. Once KVM has passed on this host, a slow probe no longer selects TCG, and every failure is Degraded.
 func Cached(ctx context.Context, file, qemu string, mode Mode) (Result, error) {
-	qemu = Program(qemu)
+	qemu = Program(probeArch, qemu)
 	now := cache{Boot: bootID(), Device: identity(device), QEMU: qemu + " " + identity(lookPath(qemu)), Mode: mode}
 	if b, err := os.ReadFile(file); err == nil {
 		var then cache

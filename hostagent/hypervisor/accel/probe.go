@@ -1,6 +1,6 @@
 package accel
 
-// The probe is a boot sector: the BIOS loads it at 0x7c00 in real mode; it enters
+// The probe for x86-64 is a boot sector: the BIOS loads it at 0x7c00 in real mode; it enters
 // long mode, counts down from 50 million in a loop of two instructions, and ends QEMU
 // through the isa-debug-exit device. Whoever cannot run guest code at speed, as a
 // nested or emulated KVM, cannot hide it here: every step is the guest's own.

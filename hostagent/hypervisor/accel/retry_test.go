@@ -72,7 +72,7 @@ func TestQEMUIsFoundOutsideOfPATH(t *testing.T) {
 	if r, err := Measure(t.Context(), "", Auto); err != nil || r.Accel != KVM {
 		t.Errorf("%+v, %v", r, err)
 	}
-	if got := Program("qemu-of-the-operator"); got != "qemu-of-the-operator" {
+	if got := Program(probeArch, "qemu-of-the-operator"); got != "qemu-of-the-operator" {
 		t.Errorf("the operator's choice became %s", got)
 	}
 }

@@ -1,0 +1,16 @@
+package agent
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/internal/cpuarch"
+)
+
+// featuresOfArch adjusts a host's features to the architecture of its guests.
+func featuresOfArch(arch string, features []string) []string {
+	if cpuarch.Arch(arch) != cpuarch.ARM64 {
+		return features
+	}
+	features = slices.DeleteFunc(features, func(f string) bool { return f == "nested-virtualization" })
+	return append(features, "arm64-guests")
+}

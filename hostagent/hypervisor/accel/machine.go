@@ -1,0 +1,66 @@
+package accel
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor/cores"
+	"github.com/micacloud/mica/internal/cpuarch"
+)
+
+// probeArch is the architecture of the probe. KVM runs only the host's own; tests run the other under TCG.
+var probeArch = cpuarch.Native()
+
+// A probeMachine runs the probe on one architecture.
+type probeMachine struct {
+	image func() []byte
+	// command returns the command line that boots the image, which is in file.
+	command func(qemu string, mode Mode, file string) []string
+	// finished reports whether QEMU's exit status and standard output come from the probe's last instructions.
+	finished func(status int, output string) bool
+}
+
+var probeMachines = map[cpuarch.Arch]probeMachine{
+	cpuarch.X86:   {bootSector, x86Command, func(status int, _ string) bool { return status == exitStatus }},
+	cpuarch.ARM64: {arm64Image, arm64Command, func(status int, output string) bool { return status == 0 && output == "K" }},
+}
+
+func bareQEMU(qemu string, mode Mode, more ...string) []string {
+	return append([]string{qemu, "-nodefaults", "-no-user-config", "-display", "none", "-no-reboot", "-m", "32", "-accel", string(mode)}, more...)
+}
+
+func x86Command(qemu string, mode Mode, file string) []string {
+	return bareQEMU(qemu, mode, "-M", "pc",
+		"-device", fmt.Sprintf("isa-debug-exit,iobase=%#x,iosize=1", exitPort), "-drive", "if=ide,format=raw,file="+file)
+}
+
+func arm64Command(qemu string, mode Mode, file string) []string {
+	// "max" is the host's own under KVM, for both the processor and the interrupt controller.
+	command := bareQEMU(qemu, mode, "-M", "virt,gic-version=max", "-cpu", "max", "-serial", "stdio", "-kernel", file)
+	if kinds := cores.Kinds(""); len(kinds) > 1 {
+		return append([]string{"taskset", "--cpu-list", cores.Choose(kinds, cores.Auto).List()}, command...)
+	}
+	return command
+}
+
+// arm64Code is the probe for arm64, which QEMU loads as a kernel. It counts down, prints K on virt's serial port, and powers
+// off. The count is smaller than on x86-64 because the probe runs without an MMU, where a core may not cache instructions.
+var arm64Code = []uint32{
+	0x52a00200, // movz w0, #0x10, lsl #16     ; about one million
+	0x71000400, // subs w0, w0, #1
+	0x54ffffe1, // b.ne .-4
+	0xd2a12001, // movz x1, #0x900, lsl #16    ; the data register of the PL011
+	0x52800962, // movz w2, #'K'
+	0xb9000022, // str  w2, [x1]
+	0x52b08000, // movz w0, #0x8400, lsl #16
+	0x72800100, // movk w0, #8                 ; PSCI's SYSTEM_OFF
+	0xd4000002, // hvc  #0
+	0x14000000, // b    .
+}
+
+func arm64Image() (image []byte) {
+	for _, instruction := range arm64Code {
+		image = binary.LittleEndian.AppendUint32(image, instruction)
+	}
+	return image
+}

@@ -1,0 +1,38 @@
+// Package corestest writes the files that an arm64 kernel has for its cores, as Linux documents them in
+// Documentation/ABI/testing/sysfs-devices-system-cpu.
+package corestest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// Values of the register MIDR_EL1.
+const (
+	CortexA53 = 0x410fd034
+	CortexA55 = 0x412fd050
+	CortexA72 = 0x410fd082
+	CortexA76 = 0x414fd0b0
+)
+
+// Add adds cores to the file system at root. A capacity of 0 leaves out the file cpu_capacity.
+func Add(t testing.TB, root string, midr uint32, capacity int, cpus ...int) {
+	t.Helper()
+	for _, cpu := range cpus {
+		files := map[string]string{"regs/identification/midr_el1": fmt.Sprintf("0x%016x\n", midr)}
+		if capacity > 0 {
+			files["cpu_capacity"] = fmt.Sprintln(capacity)
+		}
+		for name, text := range files {
+			path := filepath.Join(root, fmt.Sprint("sys/devices/system/cpu/cpu", cpu), name)
+			if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+				t.Fatal(err)
+			}
+			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+}

@@ -1,0 +1,43 @@
+package imagestore
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"os"
+)
+
+// writeSparse copies r into the empty file f, and leaves a hole for each block of zeros. The UEFI variables of an arm64 guest
+// are a file of 64 MiB, of which the firmware uses less than 1 MiB.
+func writeSparse(f *os.File, r io.Reader) error {
+	block, zeros := make([]byte, 1<<20), make([]byte, 1<<20)
+	for size := int64(0); ; {
+		n, err := io.ReadFull(r, block)
+		end := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+		if err != nil && !end {
+			return err
+		}
+		// The first block is always allocated, so that a full disk cannot fail the firmware's writes.
+		if size == 0 || !bytes.Equal(block[:n], zeros[:n]) {
+			if _, err := f.WriteAt(block[:n], size); err != nil {
+				return err
+			}
+		}
+		if size += int64(n); end {
+			return f.Truncate(size)
+		}
+	}
+}
+
+// replaceSparse durably replaces a file in the folder of the volumes.
+func (s *Store) replaceSparse(path string, content []byte) error {
+	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	if err != nil {
+		return err
+	}
+	defer discard(tmp)
+	if err := writeSparse(tmp, bytes.NewReader(content)); err != nil {
+		return err
+	}
+	return commit(tmp, path, 0o600)
+}

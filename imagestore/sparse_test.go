@@ -1,0 +1,30 @@
+package imagestore
+
+import (
+	"bytes"
+	"os"
+	"syscall"
+	"testing"
+)
+
+func TestLargeVariablesAreSparse(t *testing.T) {
+	const volume = "vol-0123456789abcdef0"
+	s := open(t)
+	flash := make([]byte, 64<<20)
+	copy(flash[100:], "variables")
+	copy(flash[9<<20-3:], "across two blocks")
+	if err := s.RestoreFirmware(volume, map[string][]byte{FileVariables: flash}); err != nil {
+		t.Fatal(err)
+	}
+	path, _, err := s.Variables(volume)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, flash) {
+		t.Errorf("read back %d bytes that differ: %v", len(got), err)
+	}
+	var stat syscall.Stat_t
+	if err := syscall.Stat(path, &stat); err != nil || stat.Blocks*512 > 8<<20 {
+		t.Errorf("the file takes %d bytes: %v", stat.Blocks*512, err)
+	}
+}
