@@ -13,7 +13,7 @@ import (
 func (a *assigner) templates(h *model.Host) {
 	for f := range store.FastLaunches.By(a.r, "region", h.Region) {
 		image := store.Images.Get(a.r, f.Image)
-		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || f.MemoryMiB > h.MemoryMiB {
+		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || !h.RunsGuests() || f.MemoryMiB > h.MemoryMiB {
 			continue
 		}
 		t := &agentpb.Template{

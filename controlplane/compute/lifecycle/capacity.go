@@ -89,7 +89,7 @@ func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 		VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB, VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
 		Devices: u.Devices, LockedMiB: u.LockedMiB,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
-		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
+		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
 		Firmware: h.Firmware, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
 	}
 }

@@ -109,7 +109,7 @@ func machines(r store.Reader) map[*model.Host]string {
 }
 
 // upstream is QEMU's own name of a machine type. Distributions have more, with their names.
-var upstream = regexp.MustCompile(`^pc-q35-(\d+)\.(\d+)$`)
+var upstream = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
 
 var digits = regexp.MustCompile(`\d+`)
 

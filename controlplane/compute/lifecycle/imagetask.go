@@ -187,6 +187,9 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 		RootDevice: cmp.Or(t.Disks[0].Device, ImportedRoot), SnapshotID: root.ID, BootMode: cmp.Or(t.BootMode, root.Import.BootMode, "legacy-bios"),
 		ENASupport: true, State: ImageAvailable, Created: tx.Now(), Encrypted: root.KMSKey != "",
 	}
+	if t.Arch == "arm64" { // whatever the disk looks like: arm64 has no BIOS
+		i.BootMode = cmp.Or(t.BootMode, "uefi")
+	}
 	for _, d := range t.Disks[1:] {
 		s := store.Snapshots.Get(tx, d.Snapshot)
 		i.Devices = append(i.Devices, model.ImageDevice{

@@ -146,8 +146,10 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 	switch {
 	case h == nil:
 		return "the host does not exist"
-	case h.Zone != was.Zone || h.Arch != was.Arch:
-		return "it has a different zone or architecture"
+	case h.Zone != was.Zone:
+		return "it is in a different zone"
+	case h.Arch != was.Arch:
+		return fmt.Sprintf("its architecture is %s, but the guest's is %s", h.Arch, was.Arch)
 	case h.Hypervisor != was.Hypervisor || h.Accel != was.Accel:
 		return fmt.Sprintf("it runs guests with %s/%s, but %s uses %s/%s", h.Hypervisor, h.Accel, was.ID, was.Hypervisor, was.Accel)
 	case h.Storage != was.Storage:

@@ -217,7 +217,8 @@ func (r *Runner) launch(control memberControl, g *rules.Group, s rules.Step, now
 			in.InstanceMarketOptions = spotAt(settings.Mixed.MaxPrice)
 		}
 		out, err := kit.Do[gen.Reservation](r.Env, c, "ec2:RunInstances", in)
-		if apierr.Is(err, "InsufficientInstanceCapacity") || apierr.Is(err, "SpotMaxPriceTooLow") { // nothing was written
+		// Nothing was written after these errors. An option is Unsupported in a zone without hosts of its architecture.
+		if apierr.Is(err, "InsufficientInstanceCapacity") || apierr.Is(err, "SpotMaxPriceTooLow") || apierr.Is(err, "Unsupported") {
 			noRoom = err
 			continue
 		} else if err != nil {

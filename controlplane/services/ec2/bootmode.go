@@ -25,6 +25,7 @@ const (
 func firmwareOf(image *model.Image, instanceType *InstanceType) ([]string, error) {
 	supported := slices.Contains(bootModes(instanceType), bootUEFI)
 	switch {
+	case image.Arch == archARM: // always UEFI, also for an image that an earlier release registered with legacy-bios
 	case image.BootMode == bootUEFI && !supported:
 		return nil, apierr.New("InvalidParameterValue", "The %s instance type does not support an AMI with a boot mode of UEFI. Only instance types built on the Nitro System support UEFI. Specify an instance type that supports UEFI, and try again.", instanceType.Name)
 	case image.BootMode != bootUEFI && (image.BootMode != bootPreferUEFI || !supported):
@@ -67,7 +68,7 @@ func (a *API) placeByFirmware(c *action.Call, l *launch, r scheduler.Request) (s
 	view := lifecycle.View(c, c.Region, a.deps.Placement)
 	r.Firmware = l.firmware
 	place, why := scheduler.Place(view, r)
-	if len(place.Assignments) == 0 && len(l.firmware) > 0 && l.image.BootMode == bootPreferUEFI {
+	if len(place.Assignments) == 0 && len(l.firmware) > 0 && l.image.BootMode == bootPreferUEFI && l.image.Arch != archARM {
 		l.firmware, r.Firmware = nil, nil
 		place, why = scheduler.Place(view, r)
 	}
@@ -78,7 +79,8 @@ func (a *API) placeByFirmware(c *action.Call, l *launch, r scheduler.Request) (s
 func noFirmware(zones []string) error {
 	return apierr.New("Unsupported",
 		"The requested configuration is currently not supported: the image requires UEFI, "+
-			"and no host in the Availability Zone (%s) has the required firmware. Install the ovmf package on the hosts. "+
+			"and no host in the Availability Zone (%s) has the required firmware. Install the ovmf package on the hosts "+
+			"(qemu-efi-aarch64 for arm64). "+
 			"For a TPM, also install swtpm and swtpm-tools.", strings.Join(zones, ", "))
 }
 

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -140,7 +141,8 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 func (a *API) addSlots(c *action.Call, row *model.CapacityReservation, n int) error {
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), lifecycle.SlotRequest(row, n, n))
 	if len(place.Assignments) == 0 {
-		return noCapacity(row.InstanceType, []string{row.Zone}, why)
+		zones := []string{row.Zone}
+		return cmp.Or(a.checkOfferedIn(c, row.InstanceType, row.Arch, zones), noCapacity(row.InstanceType, zones, why))
 	}
 	return lifecycle.AddSlots(c.Tx, row.ID, lifecycle.HostsOf(place)...)
 }

@@ -35,6 +35,8 @@ func changeCPU(c *action.Call, t *InstanceType, o model.CPUOptions, in *gen.CpuO
 		return t.fitCPU(o), nil
 	case ptr.Val(in.AmdSevSnp) == "enabled":
 		return o, apierr.New("Unsupported", "The requested configuration is currently not supported: AMD SEV-SNP.")
+	case t.Arch == archARM && ptr.Val(in.NestedVirtualization) == model.NestedEnabled:
+		return o, apierr.New("Unsupported", "The requested configuration is currently not supported: nested virtualization on arm64.")
 	case (in.CoreCount == nil) != (in.ThreadsPerCore == nil):
 		return o, apierr.New("InvalidParameterCombination", "CoreCount and ThreadsPerCore must be specified together.")
 	case in.CoreCount != nil:

@@ -21,8 +21,8 @@ const (
 	maxFastLaunchMiB = 16 << 10
 )
 
-// fastLaunchType is the type that launches fast when no launch template names one.
-const fastLaunchType = "t3.micro"
+// fastLaunchType is the type that launches fast when no launch template names one. arm64 images get the second.
+const fastLaunchType, fastLaunchTypeARM = "t3.micro", "t4g.micro"
 
 func (a *API) registerFastLaunch(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "EnableFastLaunch", Mutates: true, Resource: "image"}, a.enableFastLaunch)
@@ -90,7 +90,11 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.instanceType(c, new(ptr.Or(run.InstanceType, fastLaunchType)))
+	usual := fastLaunchType
+	if image.Arch == archARM {
+		usual = fastLaunchTypeARM
+	}
+	t, err := a.instanceType(c, new(ptr.Or(run.InstanceType, usual)))
 	if err != nil {
 		return nil, err
 	}

@@ -95,6 +95,9 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		Devices: instanceType.deviceNeeds(),
 	})
 	if len(place.Assignments) == 0 {
+		if err := a.checkOfferedIn(c, instanceType.Name, instanceType.Arch, []string{zone}); err != nil {
+			return nil, err
+		}
 		return nil, apierr.WithStatus(500, "InsufficientHostCapacity", "There is not enough capacity to fulfill your Dedicated Host request.").Because(why.String())
 	}
 	out := &gen.AllocateHostsResult{}

@@ -77,13 +77,17 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 			return nil, apierr.New("InvalidAMIName.Duplicate", "AMI name %s is already in use by AMI %s", in.Name, i.ID)
 		}
 	}
+	if err := checkArchBootMode(in.Arch, in.BootMode); err != nil {
+		return nil, err
+	}
+	in.BootMode = cmp.Or(in.BootMode, defaultBootMode(in.Arch))
 	if err := checkBootMode(in.BootMode, in.TPM, in.SecureBoot); err != nil {
 		return nil, err
 	}
 	i := &model.Image{
 		ID: ids.New(ids.Image), Owned: in.Owner, Name: in.Name, Description: in.Description,
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes,
-		Arch: cmp.Or(in.Arch, "x86_64"), RootDevice: cmp.Or(in.RootDevice, "/dev/xvda"), BootMode: cmp.Or(in.BootMode, bootBIOS), SecureBoot: in.SecureBoot, TPM: in.TPM,
+		Arch: cmp.Or(in.Arch, "x86_64"), RootDevice: cmp.Or(in.RootDevice, "/dev/xvda"), BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM,
 		SnapshotID: ids.New(ids.Snapshot), ENASupport: true, Public: in.Public, State: imageAvailable,
 		Created: tx.Now(), Tags: in.Tags.Clone(),
 	}

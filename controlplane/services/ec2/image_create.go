@@ -90,7 +90,7 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 // imageOf describes an instance's content, as far as its own image does.
 func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 	out := &model.Image{
-		VirtualBytes: int64(v.SizeGiB) << 30, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: bootBIOS, ENASupport: true,
+		VirtualBytes: int64(v.SizeGiB) << 30, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: defaultBootMode(i.Arch), ENASupport: true,
 		State: lifecycle.ImagePending, Created: c.Now(), OfInstance: i.ID,
 	}
 	if base := store.Images.Get(c, i.ImageID); base != nil {

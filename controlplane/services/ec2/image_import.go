@@ -214,7 +214,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 	if err != nil || plan.existing != nil {
 		return plan.existing, err
 	}
-	if err := a.moreImageTasks(c); err != nil {
+	if err := cmp.Or(checkArchBootMode(t.Arch, t.BootMode), a.moreImageTasks(c)); err != nil {
 		return nil, err
 	}
 	if t.Disks, err = a.importDisks(c, in, t.ID, plan); err != nil {

@@ -98,7 +98,7 @@ func (a *API) planImport(c *action.Call, in *gen.ImportImageRequest, t *model.Im
 		return plan, apierr.New("InvalidParameterCombination", "An encrypted image cannot be shared with all accounts. "+
 			"Import it without sharing, or turn off encryption, which may be this account's default for EBS.")
 	}
-	t.Arch = ptr.Or(in.Architecture, hostArch(c))
+	t.Arch = ptr.Or(in.Architecture, a.defaultArch(c))
 	t.Result = model.ImportedImage{Name: o.name, LoginUser: o.loginUser, Public: o.public}
 	if t.Result.Root, err = shapeOf(defaultVolumeType, importedRootGiB, shapeRequest{}); err != nil {
 		return plan, err
@@ -174,21 +174,6 @@ func activeImport(c *action.Call, matches func(*model.ImageTask) bool) *model.Im
 		}
 	}
 	return nil
-}
-
-// hostArch returns arm64 if all hosts of the caller's region have that architecture, and x86_64 otherwise.
-func hostArch(c *action.Call) string {
-	arch := "x86_64"
-	for h := range store.Hosts.List(c) {
-		if h.Region != c.Region {
-			continue
-		}
-		if h.Arch != "arm64" {
-			return "x86_64"
-		}
-		arch = h.Arch
-	}
-	return arch
 }
 
 // tryImportImage lets a dry run find a name in use, an exhausted quota or the lack of a host, so that the web console knows before

@@ -38,10 +38,14 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if err := imageNameIsFree(c, ptr.Val(in.Name)); err != nil {
 		return nil, err
 	}
+	mode := ptr.Or(in.BootMode, base.BootMode)
+	if base.Arch == archARM {
+		mode = ptr.Or(in.BootMode, bootUEFI)
+	}
 	made, err := RegisterLocalImage(c.Tx, LocalImage{
 		Owner: c.Owner(), Name: ptr.Val(in.Name), Description: ptr.Val(in.Description), Digest: base.Digest, Source: base.Source,
 		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: ptr.Val(in.RootDeviceName),
-		BootMode: ptr.Or(in.BootMode, base.BootMode), TPM: ptr.Val(in.TpmSupport), Tags: tags["image"],
+		BootMode: mode, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"],
 	})
 	if err != nil {
 		return nil, err
@@ -66,7 +70,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	}
 	next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
 	// Terraform replaces an image that shows anything else than it asked for.
-	next.ENASupport, next.BootMode = ptr.Or(in.EnaSupport, true), ptr.Or(in.BootMode, base.BootMode)
+	next.ENASupport, next.BootMode = ptr.Or(in.EnaSupport, true), mode
 	return &gen.RegisterImageResult{ImageId: &next.ID}, store.Images.Put(c.Tx, &next)
 }
 

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -157,7 +158,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	case len(place.Assignments) == 0 && why.NoProcessor():
 		return scheduler.Assignment{}, noProcessor(i, request.Processor)
 	case len(place.Assignments) == 0 && i.Placement.Tenancy != resource.TenancyHost:
-		return scheduler.Assignment{}, noCapacity(i.Type, zones, why)
+		return scheduler.Assignment{}, cmp.Or(a.checkOfferedIn(c, i.Type, i.Arch, zones), noCapacity(i.Type, zones, why))
 	case len(place.Assignments) == 0:
 		return scheduler.Assignment{}, noRoom(i.Placement, i.Type, zones, why)
 	}

@@ -149,6 +149,9 @@ func hypervisorName(t *InstanceType) string {
 }
 
 func bootModes(t *InstanceType) []string {
+	if t.Arch == archARM {
+		return []string{bootUEFI}
+	}
 	if t.xen() {
 		return bootModesXen
 	}
@@ -269,24 +272,14 @@ var offeringFilters = wire.FilterTable[offering]{Fields: map[string]func(offerin
 	"location":      func(o offering) []string { return resource.StringValue(o.location) },
 }}
 
-// describeOfferings says where the types are offered: arm64 types where arm64 hosts exist, and all others everywhere.
+// describeOfferings says where the types are offered, which depends only on their architecture.
 func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOfferingsRequest) (*gen.DescribeInstanceTypeOfferingsResult, error) {
 	kind := ptr.Or(in.LocationType, "region")
-	var locations []string
-	withARM := a.armZones(c)
+	locations := map[string][]string{} // by architecture
 	switch kind {
-	case "region":
-		if locations = []string{c.Region}; len(withARM) > 0 {
-			withARM = locations
-		}
-	case "availability-zone":
-		locations = a.zonesOf(c.Region)
-	case "availability-zone-id":
-		for _, z := range ptr.Val(a.cloud.Region(c.Region)).Zones {
-			locations = append(locations, z.ID)
-			if slices.Contains(withARM, z.Name) {
-				withARM = append(withARM, z.ID)
-			}
+	case "region", "availability-zone", "availability-zone-id":
+		for _, arch := range []string{archX86, archARM} {
+			locations[arch] = a.locationsOffering(c, arch, kind)
 		}
 	case "outpost":
 	default:
@@ -301,21 +294,19 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 	if err != nil {
 		return nil, err
 	}
-	rows, next := wire.Take(p, offerings(a.describedTypes(c, nil, in.Filters), locations, withARM), offering.key, match)
+	rows, next := wire.Take(p, offerings(a.describedTypes(c, nil, in.Filters), locations), offering.key, match)
 	to := func(o offering) *gen.InstanceTypeOffering {
 		return &gen.InstanceTypeOffering{InstanceType: &o.kind, LocationType: &kind, Location: &o.location}
 	}
 	return &gen.DescribeInstanceTypeOfferingsResult{InstanceTypeOfferings: kit.Map(rows, to), NextToken: next}, nil
 }
 
-// offerings yields all offerings, ascending by key. withARM are the locations that have arm64 hosts.
-func offerings(types []*InstanceType, locations, withARM []string) iter.Seq[offering] {
+// offerings yields all offerings, ascending by key. locations has the locations of each architecture.
+func offerings(types []*InstanceType, locations map[string][]string) iter.Seq[offering] {
 	var all []offering
 	for _, t := range types {
-		for _, l := range locations {
-			if t.Arch != archARM || slices.Contains(withARM, l) {
-				all = append(all, offering{t.Name, l})
-			}
+		for _, l := range locations[t.Arch] {
+			all = append(all, offering{t.Name, l})
 		}
 	}
 	slices.SortFunc(all, func(x, y offering) int { return cmp.Compare(x.key(), y.key()) })

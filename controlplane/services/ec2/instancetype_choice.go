@@ -7,37 +7,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// This file decides which types are offered, and chooses types for groups and fleets. An arm64 type is offered only where
-// an arm64 host exists. Other types are offered everywhere, so that a cloud without hosts can still be configured.
-
-const archARM = "arm64"
-
-// armZones returns the zones of the caller's region that have an arm64 host.
-func (a *API) armZones(c *action.Call) (zones []string) {
-	for _, zone := range a.zonesOf(c.Region) {
-		for h := range store.Hosts.By(c, "zone", store.Key(c.Region, zone)) {
-			if h.Arch == archARM {
-				zones = append(zones, zone)
-				break
-			}
-		}
-	}
-	return zones
-}
-
-// checkOffered returns an error if the caller's region does not offer a type.
-func (a *API) checkOffered(c *action.Call, t *InstanceType) error {
-	if t.Arch != archARM || len(a.armZones(c)) > 0 {
-		return nil
-	}
-	return apierr.New("Unsupported", "The instance type %s cannot be launched, because this cloud has no arm64 hosts in %s. "+
-		"Choose an x86_64 instance type and image.", t.Name, c.Region)
-}
+// This file chooses types for groups and fleets.
 
 // typeChooser implements kit.InstanceTypes.
 type typeChooser struct{ api *API }
@@ -71,7 +44,7 @@ func (x typeChooser) Matching(c *action.Call, launch *gen.RunInstancesRequest, q
 		return nil, err
 	}
 	image, err := x.api.launchImage(c, ptr.Val(in.ImageId))
-	if err != nil || image.Arch == archARM && len(x.api.armZones(c)) == 0 {
+	if err != nil || !x.api.regionOffers(c, image.Arch) {
 		return nil, err
 	}
 	types := x.api.deps.Types.including(c, q.AllowedInstanceTypes)

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -27,13 +25,7 @@ func instantFleet(template, capacity string, more ...string) []string {
 
 func TestARMTypesNeedARMHosts(t *testing.T) {
 	c := newCloud(t)
-	c.update(func(tx *store.Tx) error {
-		i, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{
-			Owner: model.Owned{Account: me, Region: region}, Name: "arm", Arch: "arm64", Digest: strings.Repeat("b", 64), VirtualBytes: 1 << 30,
-		})
-		c.image = i.ID
-		return err
-	})
+	c.armImage()
 	offered := func(kind string) string {
 		out := ok[gen.DescribeInstanceTypeOfferingsResult](c, "DescribeInstanceTypeOfferings",
 			"LocationType", kind, "Filter.1.Name", "instance-type", "Filter.1.Value.1", "t4g.micro")
@@ -45,11 +37,7 @@ func TestARMTypesNeedARMHosts(t *testing.T) {
 	c.fails("Unsupported", "this cloud has no arm64 hosts", "RunInstances", c.launch("InstanceType", "t4g.micro")...)
 
 	c.host("host-arm", zoneB, 8, 8192)
-	c.update(func(tx *store.Tx) error {
-		h := *store.Hosts.Get(tx, "host-arm")
-		h.Arch = "arm64"
-		return store.Hosts.Put(tx, &h)
-	})
+	c.armHosts(asItIs, zoneB)
 	for kind, want := range map[string]string{"region": region, "availability-zone": zoneB, "availability-zone-id": "euc1-az2"} {
 		if got := offered(kind); got != want {
 			t.Errorf("t4g.micro is offered in %q, want %q", got, want)

@@ -66,9 +66,6 @@ func (t *TypeTable) customType(name string) *InstanceType {
 		Name: name, VCPUs: s.VCPUs, MemoryMiB: s.MemoryMiB, Arch: s.Arch,
 		Interfaces: like.enis, Addresses: like.ips, Network: like.network, NetworkGbps: like.gbps, NetworkPeak: like.peak, EBS: like.ebs,
 	}
-	if s.Arch == archARM {
-		it.ThreadsPer, it.Manufacturer = 1, "AWS" // as for the built-in arm64 types
-	}
 	return it.withDefaults()
 }
 

@@ -25,7 +25,7 @@ type InstanceType struct {
 	Arch         string  `json:"arch"`             // x86_64 if empty
 	Accel        string  `json:"acceleration"`     // kvm or tcg, that hosts must have; empty is any
 	ClockGHz     float64 `json:"clock_ghz"`
-	Manufacturer string  `json:"manufacturer"` // of the processor; Intel if empty
+	Manufacturer string  `json:"manufacturer"` // of the processor; if empty, Intel, or AWS for arm64
 	Burstable    bool    `json:"burstable"`
 	FreeTier     bool    `json:"free_tier"`
 	Previous     bool    `json:"previous_generation"`
@@ -153,6 +153,9 @@ func (t *TypeTable) Add(it InstanceType) error {
 // withDefaults returns a copy of the type whose zero fields have their defaults.
 func (t *InstanceType) withDefaults() *InstanceType {
 	it := *t
+	if it.Arch == archARM { // as for the built-in arm64 types
+		it.ThreadsPer, it.Manufacturer = cmp.Or(it.ThreadsPer, 1), cmp.Or(it.Manufacturer, "AWS")
+	}
 	if it.ThreadsPer == 0 {
 		it.ThreadsPer = model.DefaultThreads(it.VCPUs)
 	}

@@ -26,7 +26,7 @@ func TestStandardTypes(t *testing.T) {
 	if it := types.Get("t3.nano"); it.MemoryMiB != 512 || !it.Burstable {
 		t.Errorf("t3.nano: %+v", it)
 	}
-	if n := len(types.All()); n != 353 {
+	if n := len(types.All()); n != 383 {
 		t.Errorf("%d types", n)
 	}
 }
@@ -143,7 +143,7 @@ func TestDescribeInstanceTypes(t *testing.T) {
 		}
 		params = []string{"MaxResults", "20", "NextToken", *out.NextToken}
 	}
-	if seen != 353 {
+	if seen != 383 {
 		t.Errorf("pages gave %d types", seen)
 	}
 	c.fails("InvalidInstanceType", "[m9.giant]", "DescribeInstanceTypes", "InstanceType.1", "m9.giant")

@@ -326,6 +326,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
 	}
 	if len(place.Assignments) == 0 {
+		if err := a.checkOfferedIn(c, l.instanceType.Name, l.instanceType.Arch, zones); err != nil {
+			return place, err
+		}
 		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), near), l.devices, zones)
 	}
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {

@@ -1,5 +1,7 @@
 package model
 
+import "slices"
+
 // What hosts of newer releases can give guests. They name it in their Hello.
 const (
 	FeatureGuestAgent    = "guest-agent"
@@ -38,6 +40,11 @@ const (
 	// FeatureNested: guests can run virtual machines.
 	FeatureNested = "nested-virtualization"
 )
+
+// RunsGuests reports whether the host can boot guests of its own architecture. See FeatureARM64.
+func (h *Host) RunsGuests() bool {
+	return h.Arch != "arm64" || h.Hypervisor != "libvirt" || slices.Contains(h.Features, FeatureARM64)
+}
 
 // InstanceStore is scratch space on the host's own disk. It lasts over a reboot, and is empty after each start.
 type InstanceStore struct {

@@ -141,7 +141,7 @@ type Host struct {
 	Region     string
 	Zone       string
 	Name       string
-	Arch       string // x86_64
+	Arch       string // of its guests: x86_64 or arm64
 	VCPUs      int
 	MemoryMiB  int
 	Hypervisor string     // libvirt or sim
