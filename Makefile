@@ -120,8 +120,13 @@ docs: generate ## regenerate the generated documentation
 
 # Without -trimpath, build and test share what they compile: a fresh machine compiles once.
 dist: BUILD_FLAGS = -trimpath
-dist: build ## build the binary and a Debian package in dist/
+dist: build ## build the binary and a Debian package in dist/; DIST_ARCH=arm64 or amd64 cross-compiles
+ifeq ($(DIST_ARCH),)
 	deploy/build-deb.sh bin/mica dist $(VERSION)
+else
+	GOARCH=$(DIST_ARCH) $(GO) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o bin/mica-$(DIST_ARCH) ./cmd/mica
+	deploy/build-deb.sh bin/mica-$(DIST_ARCH) dist $(VERSION) bin/mica
+endif
 
 clean: ## remove bin/ and dist/
 	rm -rf bin dist

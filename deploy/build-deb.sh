@@ -1,13 +1,17 @@
 #!/bin/bash
 # Packs a built mica into a Debian package and beside it the bare binary.
 #
-#   deploy/build-deb.sh BINARY OUTDIR VERSION          VERSION as deploy/version.sh prints it
+#   deploy/build-deb.sh BINARY OUTDIR VERSION [NATIVE]          VERSION as deploy/version.sh prints it
+#
+# The package has the binary's architecture, amd64 or arm64. If this machine cannot run the binary, NATIVE is a mica that it
+# can run, which writes the shell completions.
 #
 # MICA_DEB_COMPRESSION is the compressor that dpkg-deb uses. The default is xz; tests use none, which is much faster.
 set -euo pipefail
 binary=$(readlink -f "${1:?usage: build-deb.sh BINARY OUTDIR VERSION}")
 out=${2:?usage: build-deb.sh BINARY OUTDIR VERSION}
 version=${3:?usage: build-deb.sh BINARY OUTDIR VERSION}
+native=$(readlink -f "${4:-$binary}")
 here=$(dirname "$(readlink -f "$0")")
 mkdir -p "$out"
 out=$(readlink -f "$out")
@@ -18,7 +22,11 @@ trap 'rm -rf "$tree"' EXIT
 version=${version#v}
 case $version in [0-9]*.*) ;; *) version=0.0+$version ;; esac
 version=${version//-/+}
-arch=$(dpkg --print-architecture)
+case $(od -An -tx1 -j18 -N2 "$binary") in # e_machine of the ELF header
+    ' 3e 00') arch=amd64 ;;
+    ' b7 00') arch=arm64 ;;
+    *) arch=$(dpkg --print-architecture) ;;
+esac
 
 # The same source gives the same package.
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$here" log -1 --format=%ct 2>/dev/null || echo 0)}
@@ -39,7 +47,7 @@ for shell in bash zsh fish; do
         fish) to=usr/share/fish/vendor_completions.d/mica.fish ;;
     esac
     mkdir -p "$(dirname "$tree/$to")"
-    "$binary" completion "$shell" > "$tree/$to"
+    "$native" completion "$shell" > "$tree/$to"
 done
 install -d "$tree/DEBIAN"
 install -m 755 "$here/debian/postinst" "$here/debian/prerm" "$here/debian/postrm" "$tree/DEBIAN/"
@@ -63,7 +71,11 @@ Description: private cloud with the EC2 API
  for cloud-init. The AWS CLI, the AWS SDKs, Terraform, Packer and Ansible work
  with it unmodified.
 CONTROL
+# arm64 guests cannot boot without UEFI firmware. QEMU also needs iPXE's ROM files, which only qemu-system-x86 depends on.
+if [ "$arch" = arm64 ]; then
+    sed -i -e '/^Depends:/s/qemu-system-x86/qemu-system-arm, qemu-efi-aarch64, ipxe-qemu/' -e '/^Recommends:/s/ ovmf,//' "$tree/DEBIAN/control"
+fi
 find "$tree" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 dpkg-deb --root-owner-group -Z"${MICA_DEB_COMPRESSION:-xz}" --build "$tree" "$out/mica_${version}_$arch.deb" >&2
 install -m 755 "$binary" "$out/mica-linux-$arch"
-(cd "$out" && sha256sum "mica_${version}_$arch.deb" "mica-linux-$arch" > SHA256SUMS)
+(cd "$out" && sha256sum "mica_${version}_"*.deb mica-linux-* > SHA256SUMS)

@@ -3,6 +3,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"embed"
 	"fmt"
@@ -12,9 +13,11 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
-//go:embed build-debian-image.sh debian-guest build-tiny-guest.sh tiny-guest
+//go:embed build-debian-image.sh debian-guest build-tiny-guest.sh build-tiny-arm64-guest.sh tiny-guest
 var scripts embed.FS
 
 // builders are the scripts by the name of what they build.
@@ -23,15 +26,36 @@ var builders = map[string]string{
 	"tiny":   "build-tiny-guest.sh",
 }
 
-// BuildImage builds the image name (debian or tiny) from the machine's own package
-// sources into the qcow2 file out, and tells progress what it does. suite is Debian's
-// release, "" the machine's own. It needs the image tools of packages/demo.txt
+// Image says what to build.
+type Image struct {
+	Name  string       // debian or tiny
+	Suite string       // Debian's release; empty for the machine's own
+	Arch  cpuarch.Arch // empty for the machine's own
+}
+
+// script returns the name of the script that builds the image.
+func (i Image) script() (string, error) {
+	script, ok := builders[i.Name]
+	switch arch := cmp.Or(i.Arch, cpuarch.Native()); {
+	case !ok:
+		return "", fmt.Errorf("unknown image %q: expected debian or tiny", i.Name)
+	case i.Name == "tiny" && arch == cpuarch.ARM64:
+		return "build-tiny-arm64-guest.sh", nil
+	case arch != cpuarch.Native():
+		return "", fmt.Errorf("the %s image for %s must be built on an %[2]s machine; `mica image get debian --arch %[2]s` downloads an image",
+			i.Name, arch)
+	}
+	return script, nil
+}
+
+// BuildImage builds an image from the machine's own package
+// sources into the qcow2 file out, and tells progress what it does. It needs the image tools of packages/demo.txt
 // and packages/test.txt, and for debian what mmdebstrap needs, which is root at best. out appears only
 // when it is whole; cancelling ctx lets the script clean up after itself.
-func BuildImage(ctx context.Context, name, suite, out string, progress io.Writer) error {
-	script, ok := builders[name]
-	if !ok {
-		return fmt.Errorf("unknown image %q: expected debian or tiny", name)
+func BuildImage(ctx context.Context, image Image, out string, progress io.Writer) error {
+	script, err := image.script()
+	if err != nil {
+		return err
 	}
 	dir, err := os.MkdirTemp("", "mica-build-")
 	if err != nil {
@@ -45,8 +69,8 @@ func BuildImage(ctx context.Context, name, suite, out string, progress io.Writer
 		return err
 	}
 	args := []string{filepath.Join(dir, script), out}
-	if suite != "" {
-		args = append(args, suite)
+	if image.Suite != "" {
+		args = append(args, image.Suite)
 	}
 	cmd := exec.CommandContext(ctx, "bash", args...)
 	cmd.Stdout, cmd.Stderr = progress, progress
@@ -60,7 +84,7 @@ func BuildImage(ctx context.Context, name, suite, out string, progress io.Writer
 		if ctx.Err() != nil {
 			err = context.Cause(ctx)
 		}
-		return fmt.Errorf("building the image %s: %w", name, err)
+		return fmt.Errorf("building the image %s: %w", image.Name, err)
 	}
 	return nil
 }

@@ -102,6 +102,38 @@ func TestPackageLists(t *testing.T) {
 	}
 }
 
+func TestPackagesOfAnARM64Machine(t *testing.T) {
+	dir := t.TempDir()
+	for name, script := range map[string]string{"dpkg-query": "", "dpkg": "echo arm64"} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	names := strings.Fields(run(t, "./install-packages.sh", "-n", "run"))
+	for name, want := range map[string]bool{"qemu-system-arm": true, "qemu-efi-aarch64": true, "qemu-utils": true, "qemu-system-x86": false, "ovmf": false} {
+		if slices.Contains(names, name) != want {
+			t.Errorf("an arm64 machine gets %s: %v, want %v", name, !want, want)
+		}
+	}
+}
+
+// The package gets the architecture of its binary, which this machine need not be able to run.
+func TestPackageForARM64(t *testing.T) {
+	testkit.NeedProgram(t, "dpkg-deb")
+	dir := t.TempDir()
+	binary := filepath.Join(dir, "mica")
+	if err := os.WriteFile(binary, []byte("\x7fELF\x02\x01\x01"+strings.Repeat("\x00", 9)+"\x02\x00\xb7\x00"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	run(t, "./build-deb.sh", binary, dir, "1.0", "/bin/true")
+	fields := run(t, "dpkg-deb", "-f", filepath.Join(dir, "mica_1.0_arm64.deb"), "Architecture", "Depends", "Recommends")
+	if !strings.Contains(fields, "Architecture: arm64\nDepends: qemu-system-arm, qemu-efi-aarch64,") ||
+		strings.Contains(fields, "x86") || strings.Contains(fields, "ovmf") {
+		t.Errorf("the package says:\n%s", fields)
+	}
+}
+
 // TestPackage builds the package of a stand-in for the binary and looks inside.
 func TestPackage(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg-deb")
@@ -271,14 +303,14 @@ func TestBuildImage(t *testing.T) {
 	dir := t.TempDir()
 	out := filepath.Join(dir, "tiny.qcow2")
 	var said bytes.Buffer
-	if err := BuildImage(t.Context(), "tiny", "", out, &said); err != nil {
+	if err := BuildImage(t.Context(), Image{Name: "tiny"}, out, &said); err != nil {
 		t.Fatalf("%v\n%s", err, said.String())
 	}
 	run(t, "qemu-img", "check", "-q", "-f", "qcow2", out)
 	if left, err := filepath.Glob(filepath.Join(dir, "*")); err != nil || len(left) != 1 {
 		t.Errorf("beside the image there is %v, %v", left, err)
 	}
-	if err := BuildImage(t.Context(), "windows", "", out, &said); err == nil {
+	if err := BuildImage(t.Context(), Image{Name: "windows"}, out, &said); err == nil {
 		t.Error("built what there is no script for")
 	}
 }
@@ -296,7 +328,7 @@ func TestBuildImageCleansUp(t *testing.T) {
 		}
 		return len(p), nil
 	})
-	err := BuildImage(ctx, "debian", "", filepath.Join(dir, "debian.qcow2"), said)
+	err := BuildImage(ctx, Image{Name: "debian"}, filepath.Join(dir, "debian.qcow2"), said)
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}

@@ -4,6 +4,7 @@
 #   deploy/install-packages.sh [-n] [LIST...]      -n: only print what is missing. The default lists are run, demo and test.
 #
 # A list has one Debian package on each line. Recommended packages are not installed, so a list names everything that is used.
+# A package with [amd64] or [arm64] after its name is installed only on machines of that architecture.
 set -euo pipefail
 folder=$(dirname "$(readlink -f "$0")")/packages
 dry=
@@ -15,7 +16,7 @@ for name; do
     lists+=("$folder/$name.txt")
 done
 
-wanted() { sed -e 's/#.*//' -e 's/[[:space:]]//g' -e '/^$/d' "${lists[@]}"; }
+wanted() { sed -e 's/#.*//' -e 's/[[:space:]]//g' -e "s/\[$(dpkg --print-architecture)\]//" -e '/\[/d' -e '/^$/d' "${lists[@]}"; }
 
 installed() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' 2>/dev/null | sed -n 's/^installed //p'; }
 

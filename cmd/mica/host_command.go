@@ -55,9 +55,9 @@ func listHosts(cmd *cobra.Command, c *adminClient, _ []string) error {
 		return printList(cmd, all)
 	}
 	t := newTable(cmd)
-	t.AppendHeader(table.Row{"host", "name", "zone", "rack", "state", "runs by", "vcpus", "memory", "disk", "guests"})
+	t.AppendHeader(table.Row{"host", "name", "zone", "rack", "state", "arch", "runs by", "vcpus", "memory", "disk", "guests"})
 	for _, h := range all {
-		t.AppendRow(table.Row{h.ID, h.Name, h.Zone, h.Rack, h.State(), h.Hypervisor + "/" + h.Accel, fmt.Sprintf("%d used on %d cpus", h.UsedVCPUs, h.VCPUs), memoryOf(&h), diskOf(&h), h.Guests})
+		t.AppendRow(table.Row{h.ID, h.Name, h.Zone, h.Rack, h.State(), h.Arch, h.Hypervisor + "/" + h.Accel, fmt.Sprintf("%d used on %d cpus", h.UsedVCPUs, h.VCPUs), memoryOf(&h), diskOf(&h), h.Guests})
 	}
 	t.Render()
 	for _, h := range all {

@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/cpuarch"
 	"github.com/micacloud/mica/internal/download"
 )
 
@@ -95,7 +95,7 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	c.Flags().StringVar(&in.Name, "name", "", "`name` of the AMI (default: derived from the source)")
 	c.Flags().StringVar(&in.Description, "description", "", "description of the AMI")
 	c.Flags().StringVar(&in.Region, "region", "", "`region` of the AMI (default: the first region)")
-	c.Flags().StringVar(&in.Arch, "arch", daemon.Arch(), "CPU `architecture` of the image")
+	archFlag(c, &in.Arch)
 	c.Flags().StringVar(&in.BootMode, "boot-mode", "", "boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
 	c.Flags().BoolVar(&in.SecureBoot, "secure-boot", false, "enable UEFI Secure Boot for instances; requires --boot-mode uefi")
 	c.Flags().StringVar(&in.TPM, "tpm", "", "give instances a TPM of this `version`, which must be v2.0; requires --boot-mode uefi")
@@ -141,6 +141,7 @@ func importImage(cmd *cobra.Command, path string, in adminapi.Image) error {
 	if err != nil {
 		return err
 	}
+	c.completeArch(cmd.Context(), &in)
 	if in.Path, err = filepath.Abs(path); err != nil {
 		return err
 	}
@@ -216,9 +217,9 @@ func imageListCommand() *cobra.Command {
 				return printList(cmd, all)
 			}
 			t := newTable(cmd)
-			t.AppendHeader(table.Row{"image", "name", "region", "state", "size", "disk", "digest"})
+			t.AppendHeader(table.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"})
 			for _, i := range all {
-				t.AppendRow(table.Row{i.ID, i.Name, i.Region, i.State, mib(i.SizeBytes), mib(i.VirtualBytes), i.Digest[:min(12, len(i.Digest))]})
+				t.AppendRow(table.Row{i.ID, i.Name, i.Region, i.Arch, i.State, mib(i.SizeBytes), mib(i.VirtualBytes), i.Digest[:min(12, len(i.Digest))]})
 			}
 			t.Render()
 			return nil
@@ -239,7 +240,7 @@ func imageBuildCommand() *cobra.Command {
 				return fmt.Errorf("--suite applies only to debian, not to %s", args[0])
 			}
 			if only != "" {
-				if err := deploy.BuildImage(cmd.Context(), args[0], suite, only, cmd.ErrOrStderr()); err != nil {
+				if err := deploy.BuildImage(cmd.Context(), deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}, only, cmd.ErrOrStderr()); err != nil {
 					return err
 				}
 				fmt.Fprintln(cmd.OutOrStdout(), only)
@@ -253,6 +254,7 @@ func imageBuildCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			c.completeArch(cmd.Context(), &in)
 			check := in
 			check.SHA256 = strings.Repeat("0", 64) // no file is built twice, so a name that is taken stays so
 			if _, err := c.checkImage(cmd.Context(), &check); err != nil {
@@ -264,7 +266,7 @@ func imageBuildCommand() *cobra.Command {
 			}
 			defer os.RemoveAll(dir)
 			out := filepath.Join(dir, args[0]+".qcow2")
-			if err := deploy.BuildImage(cmd.Context(), args[0], suite, out, cmd.ErrOrStderr()); err != nil {
+			if err := deploy.BuildImage(cmd.Context(), deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}, out, cmd.ErrOrStderr()); err != nil {
 				return err
 			}
 			return importImage(cmd, out, in)

@@ -28,6 +28,7 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 	if err != nil {
 		return err
 	}
+	c.completeArch(cmd.Context(), &in)
 	in.Source, in.SHA256 = string(digest), digest.SHA256()
 	check := in
 	if check.Format == "" && strings.HasSuffix(source, ".qcow2") {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -47,9 +48,9 @@ func imageCatalogCommand() *cobra.Command {
 				return printList(cmd, list)
 			}
 			t := newTable(cmd)
-			t.AppendHeader(table.Row{"name", "system", "log in as", "from"})
+			t.AppendHeader(table.Row{"name", "system", "arch", "log in as", "from"})
 			for _, i := range list {
-				t.AppendRow(table.Row{i.Name, i.Title, i.User, i.Site()})
+				t.AppendRow(table.Row{i.Name, i.Title, strings.Join(i.Architectures(), ", "), i.User, i.Site()})
 			}
 			t.Render()
 			return nil
@@ -87,11 +88,12 @@ func imageGetCommand() *cobra.Command {
 // getImage makes an AMI of what a distribution publishes now. Mica's own state is looked at
 // first, then the list of checksums, and then the image is fetched if it is not there yet.
 func getImage(cmd *cobra.Command, image catalog.Image, in adminapi.Image) error {
-	source, err := image.For(in.Arch)
+	c, err := newAdminClient(cmd)
 	if err != nil {
 		return err
 	}
-	c, err := newAdminClient(cmd)
+	c.completeArch(cmd.Context(), &in)
+	source, err := image.For(in.Arch)
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/daemon"
 )
 
 // catalogVariable returns the catalog file that the environment names.
@@ -29,14 +28,14 @@ func isLocalOperator(cmd *cobra.Command, c *awsClient) bool {
 }
 
 // getImageHere does what `mica image get` does, and returns the image's ID instead of printing it.
-func getImageHere(cmd *cobra.Command, entry catalog.Image, region string) (string, error) {
+func getImageHere(cmd *cobra.Command, entry catalog.Image, region, arch string) (string, error) {
 	var id strings.Builder
 	get := &cobra.Command{} // has only the global flags, because the caller's --user or --as mean something else
 	get.Flags().AddFlagSet(cmd.InheritedFlags())
 	get.SetContext(cmd.Context())
 	get.SetOut(&id)
 	get.SetErr(cmd.ErrOrStderr())
-	err := getImage(get, entry, adminapi.Image{Region: region, Arch: daemon.Arch(), Public: true})
+	err := getImage(get, entry, adminapi.Image{Region: region, Arch: arch, Public: true})
 	return strings.TrimSpace(id.String()), err
 }
 
@@ -50,10 +49,10 @@ type importTask struct {
 }
 
 // importFromCatalog imports an image from the server's catalog, shows the progress, and returns the image's ID. The server
-// reuses an import that is running or has completed.
-func (c *awsClient) importFromCatalog(cmd *cobra.Command, name string) (string, error) {
+// reuses an import that is running or has completed. With an empty arch, the server chooses the architecture.
+func (c *awsClient) importFromCatalog(cmd *cobra.Command, name, arch string) (string, error) {
 	var task importTask
-	err := c.ec2(cmd.Context(), "ImportImage", &task,
+	err := c.ec2(cmd.Context(), "ImportImage", &task, "Architecture", arch,
 		"TagSpecification.1.ResourceType", "import-image-task", "TagSpecification.1.Tag.1.Key", "mica:catalog", "TagSpecification.1.Tag.1.Value", name)
 	if apierr.Is(err, "MissingParameter") {
 		return "", fmt.Errorf("the server's version cannot import from its catalog; run `mica image get %s` on a server", name)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -44,7 +45,9 @@ func (c *awsClient) describeImages(ctx context.Context, params ...string) ([]*li
 //
 // It prefers the caller's images, and then the operator's. Otherwise it gets the image from the catalog. Any account can give
 // a public image any name, so the image of another account is used only if the catalog does not have the name.
-func resolveImage(cmd *cobra.Command, c *awsClient, name string) (*launchImage, error) {
+//
+// arch may be empty. Otherwise an image of that architecture is preferred, and the catalog supplies one if the name is its own.
+func resolveImage(cmd *cobra.Command, c *awsClient, name, arch string) (*launchImage, error) {
 	ctx := cmd.Context()
 	if strings.HasPrefix(name, "ami-") {
 		return c.imageByID(ctx, name)
@@ -62,27 +65,33 @@ func resolveImage(cmd *cobra.Command, c *awsClient, name string) (*launchImage, 
 		catalogName = entry.ImageName()
 		names = append(names, catalogName)
 	}
+	var foreign *listedImage // has the name, but another architecture
 	for _, owner := range []string{"self", "operator"} {
-		if found, err := c.newestImage(ctx, owner, names, catalogName); err != nil || found != nil {
+		found, err := c.newestImage(ctx, owner, names, catalogName, arch)
+		if err != nil || found != nil && (arch == "" || found.Arch == arch) {
 			return launchable(found), err
 		}
+		foreign = cmp.Or(foreign, found)
+	}
+	if foreign != nil && unlisted != nil { // the launch says that the architectures differ
+		return launchable(foreign), nil
 	}
 	if unread != nil {
 		return nil, fmt.Errorf("no image is named %q, and the catalog cannot be read: %w", name, unread)
 	}
 	if unlisted == nil && isLocalOperator(cmd, c) {
-		id, err := getImageHere(cmd, entry, c.region)
+		id, err := getImageHere(cmd, entry, c.region, arch)
 		if err != nil {
 			return nil, err
 		}
 		return c.imageByID(ctx, id)
 	}
-	id, err := c.importFromCatalog(cmd, name)
+	id, err := c.importFromCatalog(cmd, name, arch)
 	if err == nil {
 		return c.imageByID(ctx, id)
 	}
 	if unlisted != nil && isRefusal(err) {
-		if found, _ := c.newestImage(ctx, "", names, ""); found != nil { // otherwise the refusal is the better explanation
+		if found, _ := c.newestImage(ctx, "", names, "", arch); found != nil { // otherwise the refusal is the better explanation
 			if !apierr.Is(err, "InvalidParameterValue") { // the server's catalog may have the name
 				return nil, fmt.Errorf("only account %s has an image named %q; if you trust that account, use the ID %s (the catalog was not searched: %w)",
 					found.Owner, name, found.ID, err)
@@ -115,8 +124,9 @@ func (c *awsClient) imageByID(ctx context.Context, id string) (*launchImage, err
 }
 
 // newestImage returns an owner's newest available image with the first of the names that any image has, or nil. The name of a
-// catalog image also matches later releases, which have a digest appended. An empty owner means all accounts.
-func (c *awsClient) newestImage(ctx context.Context, owner string, names []string, catalogName string) (*listedImage, error) {
+// catalog image also matches later releases, which have a digest appended. An empty owner means all accounts. An image
+// of another architecture than arch is returned only if there is no other.
+func (c *awsClient) newestImage(ctx context.Context, owner string, names []string, catalogName, arch string) (*listedImage, error) {
 	params := []string{"Owner.1", owner, "Filter.1.Name", "state", "Filter.1.Value.1", "available", "Filter.2.Name", "name"}
 	for n, name := range names {
 		params = append(params, fmt.Sprint("Filter.2.Value.", n+1), literalFilter(name)+"*")
@@ -126,6 +136,12 @@ func (c *awsClient) newestImage(ctx context.Context, owner string, names []strin
 		return nil, err
 	}
 	slices.SortStableFunc(found, func(a, b *listedImage) int { return strings.Compare(a.Created, b.Created) })
+	suitable := slices.DeleteFunc(slices.Clone(found), func(i *listedImage) bool { return i.Arch != arch })
+	return cmp.Or(newestNamed(suitable, names, catalogName), newestNamed(found, names, catalogName)), nil
+}
+
+// newestNamed is newestImage among images that are sorted by age.
+func newestNamed(found []*listedImage, names []string, catalogName string) *listedImage {
 	for _, name := range names {
 		var newest *listedImage
 		for _, i := range found {
@@ -136,8 +152,8 @@ func (c *awsClient) newestImage(ctx context.Context, owner string, names []strin
 			}
 		}
 		if newest != nil {
-			return newest, nil
+			return newest
 		}
 	}
-	return nil, nil
+	return nil
 }

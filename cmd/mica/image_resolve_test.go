@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -39,7 +40,7 @@ func imageCloud(t *testing.T, images ...model.Image) *servicetest.Cloud {
 		err := store.Hosts.Put(tx, &h)
 		for n, i := range images {
 			i.ID, i.Region, i.Created = testImageID(n), servicetest.Region, time.Date(2026, 1, 1+n, 0, 0, 0, 0, time.UTC)
-			i.State, i.Public, i.Arch, i.RootDevice, i.VirtualBytes = "available", true, "x86_64", "/dev/xvda", 1<<30
+			i.State, i.Public, i.Arch, i.RootDevice, i.VirtualBytes = "available", true, cmp.Or(i.Arch, "x86_64"), "/dev/xvda", 1<<30
 			err = errors.Join(err, store.Images.Put(tx, &i))
 		}
 		return err
@@ -87,18 +88,18 @@ func TestResolveImage(t *testing.T) {
 	cmd.SetContext(t.Context())
 	cmd.SetErr(importingHost{t, cloud})
 	for name, want := range map[string]int{"demo/1": 1, "demo": 1, "demo-1": 1, "web": 4, "theirs": 7, testImageID(3): 3} {
-		if got, err := resolveImage(cmd, client, name); err != nil || got.ID != testImageID(want) || got.RootGiB != 1 {
+		if got, err := resolveImage(cmd, client, name, ""); err != nil || got.ID != testImageID(want) || got.RootGiB != 1 {
 			t.Errorf("%s: %+v, %v; want image %d", name, got, err, want)
 		}
 	}
 	for _, name := range []string{"demo-2", "demo/2"} {
-		got, err := resolveImage(cmd, client, name)
+		got, err := resolveImage(cmd, client, name, "")
 		if err != nil || got.Tags.get(model.TagLoginUser) != "demo" || store.Snapshots.Count(cloud.DB.Stale(), "owner", store.Key(me, servicetest.Region)) != 1 {
 			t.Errorf("a missing image should be imported once: %+v, %v", got, err)
 		}
 	}
 	for name, want := range map[string]string{"broken": ": wrong checksum", "demo/3": "only demo/1, demo/2", "w*": `no image is named "w*"`} {
-		if _, err := resolveImage(cmd, client, name); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := resolveImage(cmd, client, name, ""); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", name, err, want)
 		}
 	}
@@ -119,7 +120,7 @@ func TestResolveImageDoesNotTrustAStranger(t *testing.T) {
 	client := &awsClient{http: http.DefaultClient, endpoint: cloud.URL, region: servicetest.Region, key: "AK" + servicetest.Account, secret: "secret"}
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
-	if got, err := resolveImage(cmd, client, "demo/2"); err == nil || !strings.Contains(err.Error(), "use the ID "+testImageID(0)) {
+	if got, err := resolveImage(cmd, client, "demo/2", ""); err == nil || !strings.Contains(err.Error(), "use the ID "+testImageID(0)) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -25,7 +26,7 @@ import (
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/cpuarch"
 )
 
 const (
@@ -64,7 +65,10 @@ func imageUploadCommand() *cobra.Command {
 			if disk.HybridISO {
 				fmt.Fprintln(cmd.ErrOrStderr(), "warning:", imagestore.HybridISONote)
 			}
-			if mode == "" {
+			if architecture == "" {
+				architecture = cmp.Or(client.onlyArch(cmd.Context()), string(cpuarch.Native()))
+			}
+			if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
 				mode = disk.BootMode
 			}
 			if err := u.send(cmd.Context(), disk, raw); err != nil {
@@ -87,7 +91,7 @@ func imageUploadCommand() *cobra.Command {
 	clientFlags(c)
 	c.Flags().StringVar(&name, "name", "", "`name` of the AMI (default: derived from the file name)")
 	c.Flags().StringVar(&description, "description", "", "description of the AMI")
-	c.Flags().StringVar(&architecture, "arch", daemon.Arch(), "CPU `architecture` of the image")
+	archFlag(c, &architecture)
 	c.Flags().StringVar(&mode, "boot-mode", "", "boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
 	c.Flags().StringVar(&format, "format", "", "expected disk `format` (default: detected)")
 	c.Flags().StringVar(&user, "user", "", userHelp)

@@ -39,6 +39,7 @@ func launchCommand() *cobra.Command {
 	c.Flags().StringVarP(&f.disk, "disk", "d", "", "`size` of the root volume, such as 40G (default: the image's size)")
 	c.Flags().StringVar(&f.open, "open", "22", "`ports` to open to all addresses, such as 22,80,53/udp,8000-8010,icmp, or none")
 	c.Flags().StringVarP(&f.instanceType, "type", "t", "", "instance `type`, instead of --cpus and --memory")
+	c.Flags().Var(archValue{&f.arch}, "arch", "CPU `architecture`: x86_64 or arm64 (default: that of --type, or of the hosts)")
 	c.Flags().StringVar(&f.userData, "user-data", "", "`file` with a script or cloud-config for the first boot, or - for standard input; also --cloud-init")
 	c.Flags().StringVar(&f.sshKey, "ssh-key", "", "SSH key `file` (default: ~/.ssh/id_ed25519 or ~/.ssh/id_rsa)")
 	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
@@ -104,7 +105,7 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 		}
 		l.vpc = out.VPC
 	}
-	if l.image, err = resolveImage(l.cmd, l.client, image); err != nil {
+	if l.image, err = l.chooseImage(ctx, image); err != nil {
 		return err
 	}
 	if l.instanceType == "" {

@@ -19,13 +19,14 @@ import (
 type launchFlags struct {
 	cpus                     int
 	memory, disk, open       string
-	instanceType             string
+	instanceType, arch       string
 	userData, sshKey, subnet string
 }
 
 // launchSpec is a launch whose flags have been checked.
 type launchSpec struct {
 	name            string // empty until a name is chosen
+	arch            string // empty if the user named none
 	instanceType    string // empty if the type follows from the size
 	cpus, memoryMiB int
 	diskGiB         int // 0 is the image's default
@@ -35,7 +36,7 @@ type launchSpec struct {
 }
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
-	s = launchSpec{name: strings.TrimSpace(name), instanceType: f.instanceType, cpus: f.cpus, memoryMiB: f.cpus << 10, subnet: f.subnet}
+	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus, memoryMiB: f.cpus << 10, subnet: f.subnet}
 	switch {
 	case instanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") || strings.ContainsFunc(s.name, unicode.IsControl):
 		return s, fmt.Errorf("invalid name %q: it must not be an instance ID, begin with a dash or contain control characters", name)

@@ -225,3 +225,13 @@ func name(source string) string {
 	}
 	return path.Base(u.Path)
 }
+
+// Architectures returns the architectures for which the system has an image.
+func (i Image) Architectures() (out []string) {
+	for _, arch := range []string{"x86_64", "arm64"} {
+		if i.Arch == nil || i.Arch[arch] != "" {
+			out = append(out, arch)
+		}
+	}
+	return out
+}

@@ -53,7 +53,7 @@ images:
   user: rocky
   url: https://dl.rockylinux.org/pub/rocky/10/images/{arch}/Rocky-10-GenericCloud-Base.latest.{arch}.qcow2
   checksums: CHECKSUM
-  note: "requires an x86-64-v3 processor: Haswell, Zen, or later"
+  note: "on x86_64, requires an x86-64-v3 processor: Haswell, Zen, or later"
 - name: rocky/9
   title: Rocky Linux 9
   user: rocky
@@ -64,7 +64,7 @@ images:
   user: almalinux
   url: https://repo.almalinux.org/almalinux/10/cloud/{arch}/images/AlmaLinux-10-GenericCloud-latest.{arch}.qcow2
   checksums: CHECKSUM
-  note: "requires an x86-64-v3 processor: Haswell, Zen, or later"
+  note: "on x86_64, requires an x86-64-v3 processor: Haswell, Zen, or later"
 - name: alma/9
   title: AlmaLinux 9
   user: almalinux
@@ -75,7 +75,7 @@ images:
   user: cloud-user
   url: https://cloud.centos.org/centos/10-stream/{arch}/images/CentOS-Stream-GenericCloud-10-latest.{arch}.qcow2
   checksums: CHECKSUM
-  note: "requires an x86-64-v3 processor: Haswell, Zen, or later"
+  note: "on x86_64, requires an x86-64-v3 processor: Haswell, Zen, or later"
 - name: centos/9
   title: CentOS Stream 9
   user: cloud-user

@@ -40,7 +40,7 @@ func guestDisks(t *testing.T) (disks []guestDisk) {
 			continue
 		case !filepath.IsAbs(name):
 			path = filepath.Join(t.TempDir(), name+".qcow2")
-			if err := deploy.BuildImage(t.Context(), "debian", name, path, os.Stderr); err != nil {
+			if err := deploy.BuildImage(t.Context(), deploy.Image{Name: "debian", Suite: name}, path, os.Stderr); err != nil {
 				t.Fatal(err)
 			}
 		}
