@@ -40,6 +40,7 @@ export interface Host {
   readonly Region: string;
   readonly Zone: string;
   readonly Rack: string;
+  readonly Arch: string;
   readonly Up: boolean;
   readonly UpChanged: string;
   readonly Cordoned: boolean;

@@ -39,10 +39,11 @@ export const emptyDraft: Draft = {
 /** An offer, the values to start with, and remarks about those values. */
 export interface Start { readonly offer: Offer; readonly values: Partial<Draft>; readonly notes: readonly string[] }
 
-/** Starts with a region's newest image, or with the image `wanted`. */
+/** Starts with a region's newest image that its hosts can run, or with the image `wanted`. */
 export async function startIn(region: string, wanted = ""): Promise<Start> {
   const offer = await offerOf(region, wanted);
-  const image = offer.images.find((i) => wanted === "" || i.id === wanted)?.id ?? "";
+  const usual = offer.images.find((i) => offer.architectures.includes(i.arch)) ?? offer.images[0];
+  const image = (wanted === "" ? usual : offer.images.find((i) => i.id === wanted))?.id ?? "";
   return { offer, values: { image, subnet: "", key: offer.keys[0] ?? newKey }, notes: wanted !== "" && image === "" ? [w.missingImage(wanted)] : [] };
 }
 

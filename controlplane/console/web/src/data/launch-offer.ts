@@ -1,5 +1,6 @@
 /** What the launch form offers in a region. */
 import { ec2, type Node } from "./api.ts";
+import { offeredArchitectures } from "./architectures.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
 import type { Ports } from "./ports.ts";
 import { listSizes, type Needs, type Size } from "./sizes.ts";
@@ -36,6 +37,8 @@ export interface Group {
 export interface Offer {
   readonly region: string;
   readonly images: readonly Image[];
+  /** The architectures that the region has hosts for. */
+  readonly architectures: readonly string[];
   readonly sizes: readonly Size[];
   readonly keys: readonly string[];
   readonly subnets: readonly Subnet[];
@@ -70,13 +73,13 @@ const groupOf = (n: Node): Group => ({
 
 /** Loads a region's offer. Images that are snapshots of an instance are left out, except for the image `wanted`. */
 export async function offerOf(region: string, wanted: string): Promise<Offer> {
-  const [images, sizes, keys, subnets, groups, profiles] = await Promise.all([
+  const [images, sizes, keys, subnets, groups, profiles, architectures] = await Promise.all([
     ec2(region, "DescribeImages"), listSizes(region), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"),
-    ec2(region, "DescribeSecurityGroups"), listProfiles(region).catch((e: unknown) => e as Error),
+    ec2(region, "DescribeSecurityGroups"), listProfiles(region).catch((e: unknown) => e as Error), offeredArchitectures(region),
   ]);
   const listed = (n: Node): boolean => n.text("imageState") === "available" && (n.text("imageId") === wanted || !("mica:snapshot-of" in n.tags()));
   return {
-    region, sizes, profiles,
+    region, sizes, profiles, architectures,
     images: images.list("imagesSet").filter(listed).sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map(imageOf),
     keys: keys.list("keySet").map((k) => k.text("keyName")),
     subnets: subnets.list("subnetSet").map(subnetOf),

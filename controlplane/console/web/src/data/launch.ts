@@ -25,7 +25,8 @@ function unused(name: string, taken: readonly string[]): string {
 export const subnetOf = (d: Draft, offer: Offer): Offer["subnets"][number] | undefined =>
   offer.subnets.find((s) => (d.subnet === "" ? s.isDefault : s.id === d.subnet));
 
-export const needsOf = (d: Draft, offer: Offer): Needs => offer.images.find((i) => i.id === d.image) ?? { arch: "x86_64", uefi: false };
+export const needsOf = (d: Draft, offer: Offer): Needs => offer.images.find((i) => i.id === d.image)
+  ?? { arch: offer.architectures[0] ?? "x86_64", uefi: false };
 
 /** A draft with its choices resolved. `invalid` is why it cannot be launched. */
 export interface Resolved { readonly order: Order; readonly size: Size | null; readonly invalid: Error | null }

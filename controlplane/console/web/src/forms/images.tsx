@@ -2,10 +2,11 @@
 import type { VNode } from "preact";
 import { quoted } from "../data/tools.ts";
 import { done } from "../data/api.ts";
+import { offeredArchitectures } from "../data/architectures.ts";
 import { cloud } from "../data/cloud.ts";
 import { importImage, loadCatalog, nameOfFile, type CatalogEntry } from "../data/images.ts";
 import { startUpload } from "../data/uploads.ts";
-import type { Form, FormField, Values } from "../parts/form.ts";
+import { choicesOf, type Form, type FormField, type Values } from "../parts/form.ts";
 import { imageWords as w } from "../words/images.ts";
 
 const shareField = (initial: boolean): FormField[] =>
@@ -13,7 +14,12 @@ const shareField = (initial: boolean): FormField[] =>
 
 const shared = (v: Values): string => (v.checked("share") ? "true" : "");
 
+const archField: FormField = {
+  kind: "select", name: "arch", label: w.architecture, help: w.architectureHelp, choices: async (v) => choicesOf(await offeredArchitectures(v.region)),
+};
+
 const imageFields = (): FormField[] => [
+  archField,
   { kind: "text", name: "name", label: w.name, help: w.nameHelp, optional: true },
   { kind: "text", name: "user", label: w.loginUser, help: w.loginUserHelp, optional: true },
   ...shareField(false),
@@ -29,9 +35,9 @@ export function catalogForm(): Form {
       const e = entries.find((entry) => entry.name === v.text("system"));
       return <><p>{w.catalogText}</p>{e !== undefined && <p class="quiet">{w.entry(e.site, e.user)} {e.note !== "" && w.note(e.title, e.note)}</p>}</>;
     },
-    fields: [{ kind: "select", name: "system", label: w.system, choices, none: w.emptyCatalog }, ...shareField(true)],
+    fields: [{ kind: "select", name: "system", label: w.system, choices, none: w.emptyCatalog }, archField, ...shareField(true)],
     run: async (v, work) => {
-      const task = await importImage(v.region, { "mica:catalog": v.text("system"), "mica:public": shared(v) });
+      const task = await importImage(v.region, v.text("arch"), { "mica:catalog": v.text("system"), "mica:public": shared(v) });
       if (task.text("importTaskId") === "") work.show(<p>{w.alreadyAvailable(task.text("imageId"))} {v.checked("share") && w.sharingKept}</p>);
     },
   };
@@ -58,7 +64,7 @@ export const urlForm = (): Form => ({
     { kind: "text", name: "checksum", label: w.checksum, help: w.checksumHelp, optional: true },
     ...imageFields(),
   ],
-  run: (v) => importImage(v.region, {
+  run: (v) => importImage(v.region, v.text("arch"), {
     "mica:image-name": v.text("name") || nameOfFile(fileOfURL(v.text("url"))),
     "mica:checksum": v.text("checksum").split(/\s+/).find((word) => word.length >= 64) ?? v.text("checksum"), // also from a pasted line
     "mica:login-user": v.text("user"),
@@ -75,8 +81,8 @@ export const uploadForm = (): Form => ({
     const file = v.file("file"), user = v.text("user");
     if (file === null) return;
     const name = v.text("name") || nameOfFile(file.name);
-    await startUpload(v.region, file, { Name: name, LoginUser: user, Public: shared(v) });
-    const command = ["mica", "image", v.checked("share") ? "import" : "upload", `./${file.name}`, "--name", name, "--region", v.region];
+    await startUpload(v.region, file, { Name: name, Architecture: v.text("arch"), LoginUser: user, Public: shared(v) });
+    const command = ["mica", "image", v.checked("share") ? "import" : "upload", `./${file.name}`, "--name", name, "--region", v.region, "--arch", v.text("arch")];
     done({ command: [...command, ...(user === "" ? [] : ["--user", user])].map(quoted).join(" ") });
   },
 });

@@ -101,7 +101,7 @@ function Line({ h }: { h: Host }): VNode {
         <Wrong of={wrong} />
       </td>
       <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB} />
-      <td class="num p3">{h.UsedVCPUs} <span class="faint">of {h.VCPUs}</span></td>
+      <td class="num p3">{h.UsedVCPUs} <span class="faint">of {h.VCPUs}{h.Arch === "arm64" && ", arm64"}</span></td>
       <Amount used={h.DiskMiB - h.FreeMiB} of={h.DiskMiB} kind="p3" />
       <td class="num p2"><a class="link" href={fleetLink({ host: h.ID })} aria-label={hostWords.instancesOn(h.Guests, h.Name)}>{h.Guests}</a></td>
       <td class="p2 quiet">{h.Zone}{h.Rack !== "" && `, ${h.Rack}`}</td>

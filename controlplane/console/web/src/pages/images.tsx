@@ -32,14 +32,15 @@ function rowOf(region: string, image: Node): Thing {
     id,
     cells: [
       <Called name={image.text("name")} id={id} />, <Id of={id} />, `${gib} GiB`, image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
-      access, image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
+      access, image.text("architecture"), image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
     ],
     deeds: deedsOf(region, image),
   };
 }
 
 const columns = [
-  ["Name"], ["ID", "p3"], ["Size", "num p2"], ["Login user", "p2"], ["Access", "p3"], ["Boot mode", "p3"], ["State"], ["Age", "p2"],
+  ["Name"], ["ID", "p3"], ["Size", "num p2"], ["Login user", "p2"], ["Access", "p3"], ["Architecture", "p2"], ["Boot mode", "p3"],
+  ["State"], ["Age", "p2"],
 ] as const;
 
 export const Images = (): VNode => (

@@ -32,12 +32,14 @@ function Tick({ label, on, set }: { label: string; on: boolean; set: (on: boolea
 function Images({ draft, offer, set }: Props): VNode {
   if (offer.region === "") return <></>;
   if (offer.images.length === 0) return <p>{w.noImage} <a href="/images">{w.getImage}</a></p>;
+  const mixed = new Set([...offer.architectures, ...offer.images.map((i) => i.arch)]).size > 1;
   return (
     <fieldset class="cards"><legend>{w.image}</legend>
       {offer.images.map((i) => (
         <label key={i.id} class="card">
           <input type="radio" name="image" checked={i.id === draft.image} onChange={() => set({ image: i.id })} />
           <b class="cut" title={i.name}>{i.name}</b><span class="quiet cut">{i.description || i.id}</span>
+          {mixed && <span class="quiet cut">{offer.architectures.includes(i.arch) ? i.arch : w.noHosts(i.arch)}</span>}
         </label>
       ))}
     </fieldset>

@@ -17,7 +17,7 @@ import { FirstBoot, General, NetworkFields, SizeFields } from "./launch-fields.t
 import { Plan } from "./plan.tsx";
 
 /** The offer until a region's offer is loaded. */
-const noOffer: Offer = { region: "", images: [], sizes: [], keys: [], subnets: [], groups: [], profiles: [] };
+const noOffer: Offer = { region: "", images: [], architectures: [], sizes: [], keys: [], subnets: [], groups: [], profiles: [] };
 
 const addsKey = (d: Draft): boolean => d.key === newKey || d.key === pastedKey;
 

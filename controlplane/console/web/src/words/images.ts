@@ -26,6 +26,8 @@ export const imageWords = {
   fromCatalog: "Get from catalog",
   catalogText: "The cloud downloads the distribution's official image and verifies its published checksum. You can close this page meanwhile.",
   system: "System",
+  architecture: "Architecture",
+  architectureHelp: "The list has the architectures of this region’s hosts. The image must be built for the one that you select.",
   emptyCatalog: "The catalog is empty. The operator can list images in /etc/mica/images.yaml.",
   entry: (site: string, user: string) => `The image comes from ${site}.${user === "" ? "" : ` You log in as ${user}.`}`,
   note: (title: string, note: string) => `${title} ${note}.`,

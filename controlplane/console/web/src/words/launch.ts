@@ -38,6 +38,7 @@ export const launchWords = {
   room: (n: number) => (n === 0 ? " (not enough free memory)" : ` (capacity for ${count(n)})`),
   region: "Region",
   noImage: "You have no images in this region yet.",
+  noHosts: (arch: string) => `${arch} (no hosts)`,
   getImage: "Get an image",
   missingImage: (id: string) => `The image ${id} does not exist or is not available. Select another image.`,
   names: "Names",
