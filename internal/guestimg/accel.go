@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/cpuarch"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -22,7 +23,7 @@ var measured = sync.OnceValues(func() (accel.Result, error) {
 // one with real guests, which the test runner repeats once if it fails.
 func Accel(t testing.TB) string {
 	t.Helper()
-	testkit.NeedProgram(t, "qemu-system-x86_64")
+	testkit.NeedProgram(t, cpuarch.Native().Emulator())
 	result, err := measured()
 	if err != nil {
 		t.Fatalf("measuring the acceleration: %v", err)

@@ -17,6 +17,7 @@ import (
 var (
 	tiny    = sync.OnceValues(func() (string, error) { return cached("tiny") })
 	tinySSH = sync.OnceValues(func() (string, error) { return cached("tiny-ssh") })
+	tinyARM = sync.OnceValues(func() (string, error) { return cached("tiny-arm64") })
 	debian  = sync.OnceValues(func() (string, error) { return cached("debian") })
 )
 
@@ -35,6 +36,12 @@ func Tiny(t testing.TB) string {
 func TinyWithSSH(t testing.TB) string {
 	t.Helper()
 	return need(t, tinySSH)
+}
+
+// TinyARM64 is Tiny for arm64. It boots only with UEFI, has its console on ttyAMA0, and can read CDs.
+func TinyARM64(t testing.TB) string {
+	t.Helper()
+	return need(t, tinyARM)
 }
 
 // Debian returns the path of a Debian qcow2 image, 2 GiB, with cloud-init and an SSH

@@ -237,7 +237,7 @@ func (c *cluster) ask(t testing.TB, action string, params ...string) string {
 		limit = deadline
 	}
 	for try := 0; ; try++ {
-		server := c.servers()[try%3]
+		server := c.servers()[try%c.Spec.Servers]
 		ctx, cancel := context.WithTimeout(context.Background(), limit)
 		out, err := c.call(ctx, server, action, params...)
 		cancel()

@@ -53,7 +53,7 @@ var groups = []group{
 	{
 		name: testkit.GroupHardware, about: "guests from ISOs and OVAs, arm64 guests, and guests on a LAN", minutes: 15,
 		prepare: []string{install + "long-hardware"},
-		covers:  []string{"hostagent/hypervisor", "hostagent/firmware"},
+		covers:  []string{"hostagent/hypervisor", "hostagent/firmware", "deploy/build-tiny-arm64-guest.sh"},
 	},
 	{
 		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 24,
