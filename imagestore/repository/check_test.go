@@ -259,3 +259,17 @@ func TestFilesLiveAndDieWithTheirSnapshot(t *testing.T) {
 		}
 	}
 }
+
+// The UEFI variables of an arm64 guest are exactly as large as the most that the decoder accepts.
+func TestFileOf64MiB(t *testing.T) {
+	for place, location := range places(t) {
+		l, data := twoSnapshots(t, location)
+		files := map[string][]byte{"uefi-variables": make([]byte, 64<<20)}
+		copy(files["uefi-variables"], "variables")
+		_, err := l.Write(t.Context(), New{Snapshot: "c", Size: 4096, Files: files}, disk(data[:4096]))
+		must(t, err)
+		if got, err := l.Files(t.Context(), "c"); err != nil || !maps.EqualFunc(got, files, bytes.Equal) {
+			t.Errorf("%s: the file was not read back: %v", place, err)
+		}
+	}
+}

@@ -129,3 +129,20 @@ func TestNewerMachine(t *testing.T) {
 		}
 	}
 }
+
+func TestMachinesOfTwoArchitectures(t *testing.T) {
+	w := several(t, func(h *model.Host) {
+		if h.ID != "host-1" {
+			h.Arch = "arm64"
+		}
+	})
+	w.hostSays("host-1", HostReport{Machines: []string{"pc-q35-7.2"}})
+	w.hostSays("host-2", HostReport{Machines: []string{"virt-10.0", "virt-7.2", "virt-9.1", "virt-rhel9.4.0"}})
+	w.hostSays("host-3", HostReport{Machines: []string{"virt-7.2", "virt-9.1", "virt-rhel9.4.0"}})
+	w.update(ChooseMachines)
+	for host, want := range map[string]string{"host-1": "", "host-2": "virt-9.1", "host-3": "virt-9.1"} {
+		if got := store.Hosts.Get(w.view(), host).Machine; got != want {
+			t.Errorf("new guests on %s get %q, want %q", host, got, want)
+		}
+	}
+}
