@@ -1,9 +1,13 @@
 package autoscaling_test
 
 import (
+	"errors"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -59,5 +63,31 @@ func TestGroupOfCustomType(t *testing.T) {
 	c.settle()
 	if members := c.group("web").Instances; len(members) != 1 || *members[0].InstanceType != custom {
 		t.Errorf("the group has %+v", members)
+	}
+}
+
+// Each zone has hosts of one architecture, so the first override can be launched in only one of them.
+func TestGroupOfTwoArchitectures(t *testing.T) {
+	c := newCloud(t)
+	var arm *model.Image
+	c.update(func(tx *store.Tx) (err error) {
+		h := *store.Hosts.Get(tx, "host-b")
+		h.Arch, h.Firmware = "arm64", []string{model.FirmwareUEFI}
+		arm, err = ec2.RegisterLocalImage(tx, ec2.LocalImage{
+			Owner: model.Owned{Account: me, Region: region}, Name: "arm", Arch: "arm64", Digest: strings.Repeat("b", 64), VirtualBytes: 1 << 30,
+		})
+		return errors.Join(err, store.Hosts.Put(tx, &h))
+	})
+	const policy = "&MixedInstancesPolicy.LaunchTemplate."
+	c.ok("autoscaling", "CreateAutoScalingGroup", "AutoScalingGroupName=web&MinSize=2&MaxSize=2"+
+		"&AvailabilityZones.member.1="+zoneA+"&AvailabilityZones.member.2="+zoneB+policy+"LaunchTemplateSpecification.LaunchTemplateName=web"+
+		policy+"Overrides.member.1.InstanceType=t4g.nano"+policy+"Overrides.member.1.ImageId="+arm.ID+policy+"Overrides.member.2.InstanceType=t3.nano")
+	c.settle()
+	types := map[string]string{}
+	for _, m := range c.group("web").Instances {
+		types[*m.AvailabilityZone] = *m.InstanceType
+	}
+	if types[zoneA] != "t3.nano" || types[zoneB] != "t4g.nano" {
+		t.Errorf("the group has %v", types)
 	}
 }
