@@ -15,13 +15,14 @@ import (
 
 // Info describes a stored image.
 type Info struct {
-	Digest      string // sha256 of the stored file, in lower-case hexadecimal: the image's name
-	Source      string // sha256 of the bytes imported; Import alone fills it in. It differs from Digest for a raw image
-	Path        string // absolute; a qcow2 without a backing file
-	VirtualSize int64  // bytes that a guest sees
-	FileSize    int64  // bytes of the file
-	BootMode    string // BootBIOS or BootUEFI; Import alone fills it in, where the image is to be bootable
-	HybridISO   bool   // it is an ISO that also boots as a disk; filled in like BootMode
+	Digest      string     // sha256 of the stored file, in lower-case hexadecimal: the image's name
+	Source      string     // sha256 of the bytes imported; Import alone fills it in. It differs from Digest for a raw image
+	Path        string     // absolute; a qcow2 without a backing file
+	VirtualSize int64      // bytes that a guest sees
+	FileSize    int64      // bytes of the file
+	Appliance   *Appliance // of an OVA with a descriptor; Import alone fills it in
+	BootMode    string     // BootBIOS or BootUEFI; Import alone fills it in, where the image is to be bootable
+	HybridISO   bool       // it is an ISO that also boots as a disk; filled in like BootMode
 }
 
 // Get describes the image with the digest, or returns ErrNotFound.

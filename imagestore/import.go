@@ -31,6 +31,7 @@ type Options struct {
 	MaxVirtual int64  // bytes of virtual disk at most; 0 is DefaultMaxVirtual
 	Size       int64  // bytes of source that are to come, if known: without room for them nothing is read
 	Bootable   bool   // refuse a disk without a partition table, boot code and a file system
+	AllDisks   bool   // accept an OVA with several disks; without it, an OVA must have one disk file
 	Blank      bool   // with Bootable: take a disk of zeros all the same, for guests that are only simulated
 }
 
@@ -95,11 +96,14 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 		return nil, fmt.Errorf("%w: the source has %s, expected %s; download it again", ErrDigest, source.digest, want)
 	}
 	digest := source.digest
-	if unpacked, err := s.unpack(ctx, source, opt); err != nil {
+	archive, err := s.unpack(ctx, source, opt)
+	if err != nil {
 		return nil, err
-	} else if unpacked != nil {
+	}
+	if archive != nil {
+		defer archive.discard()
 		source.discard() // what comes needs the room
-		source = unpacked
+		source, archive.root = archive.root, nil
 	}
 	disk, err := s.accept(ctx, source, opt)
 	if err != nil {
@@ -109,19 +113,37 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 		source = nil // it is the caller's now
 	}
 	disk.Source = digest
+	if archive != nil {
+		if err := s.acceptAppliance(ctx, disk, archive, opt); err != nil {
+			disk.Close()
+			return nil, err
+		}
+	}
 	return disk, nil
 }
 
 // Disk is one that was found harmless and sound, in a qcow2 file of its own. Its Digest is that of the file.
 type Disk struct {
 	Info
+	Data  []*Disk // the other disks of an OVA; Close closes them too
 	store *Store
 	file  *received
 	there *Info // the image of the store that has the same digest, if there is one
 }
 
 // Close removes the disk's file, unless it has become an image.
-func (d *Disk) Close() { d.file.discard() }
+func (d *Disk) Close() {
+	d.file.discard()
+	for _, other := range d.Data {
+		other.Close()
+	}
+}
+
+// Raw converts the disk to a raw file, and removes the qcow2 file.
+func (d *Disk) Raw(ctx context.Context) (*Exported, error) {
+	defer d.file.discard()
+	return d.store.Export(ctx, d.Path, FormatQcow2, FormatRaw)
+}
 
 // keep makes an image of the disk.
 func (d *Disk) keep() (Info, error) {
@@ -138,7 +160,8 @@ func (d *Disk) keep() (Info, error) {
 	}
 	out := *info
 	out.Source, out.BootMode, out.HybridISO = d.Source, d.BootMode, d.HybridISO
-	return out, nil
+	out.Appliance = d.Appliance
+	return out, d.keepData()
 }
 
 // room returns ErrNoSpace when the store's file system has less than size bytes free.

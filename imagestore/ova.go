@@ -47,6 +47,9 @@ func (s *Store) exportOVA(ctx context.Context, disk string, from Format) (*Expor
 	return &Exported{out, size}, nil
 }
 
+// exportedByMica lets an import recognize the descriptor below.
+const exportedByMica = "An image exported by Mica"
+
 // ovf describes a machine with 2 processors, 2 GiB, a network card and the disk: an image says nothing of its instances' size.
 const ovf = `<?xml version="1.0" encoding="UTF-8"?>
 <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
@@ -58,7 +61,7 @@ const ovf = `<?xml version="1.0" encoding="UTF-8"?>
   </DiskSection>
   <NetworkSection><Info>Networks</Info><Network ovf:name="network"/></NetworkSection>
   <VirtualSystem ovf:id="image">
-    <Info>An image exported by Mica</Info>
+    <Info>` + exportedByMica + `</Info>
     <VirtualHardwareSection>
       <Info>Hardware</Info>
       <Item><rasd:ElementName>processors</rasd:ElementName><rasd:InstanceID>1</rasd:InstanceID><rasd:ResourceType>3</rasd:ResourceType><rasd:VirtualQuantity>2</rasd:VirtualQuantity></Item>

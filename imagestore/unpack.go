@@ -40,18 +40,19 @@ const (
 
 // An unpacker finds the disk in a packed file.
 type unpacker struct {
-	s    *Store
-	ctx  context.Context
-	opt  Options
-	disk *received // once it is found
-	name string    // of the disk in its archive
-	seen []string  // the archive's other members
-	all  int       // how many members were looked at
+	s     *Store
+	ctx   context.Context
+	opt   Options
+	disks []archiveDisk
+	seen  []string // the archive's other members
+	all   int      // how many members were looked at
+
+	ovf    *descriptor // of an OVA
+	ovfErr error       // why its descriptor cannot be used
 }
 
-// unpack returns the disk that is packed in a file, as a temporary file that the caller
-// discards; nil if the file is not packed.
-func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*received, error) {
+// unpack returns the disks that are packed in a file, or nil if the file is not packed.
+func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked, error) {
 	start, err := rawStart(f)
 	if err != nil || packing(start) == "" {
 		return nil, err
@@ -60,21 +61,23 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*received
 		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTime))
 	defer cancel()
 	u := &unpacker{s: s, ctx: ctx, opt: opt}
+	defer func() {
+		for _, d := range u.disks {
+			d.discard()
+		}
+	}()
 	if packing(start) == packedZip { // its directory is at the end
 		err = u.zip(f, f.size)
 	} else {
 		err = u.open(io.NewSectionReader(f, 0, f.size), "", 0)
 	}
-	if err == nil && u.disk == nil {
+	if err == nil && len(u.disks) == 0 {
 		err = refuse("contents", "the archive contains no disk image; it has %s", u.others())
-	}
-	if err != nil && u.disk != nil {
-		discard(u.disk.File)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return u.disk, nil
+	return u.arrange()
 }
 
 // packing names how a file that begins so is packed, or "".
@@ -188,7 +191,12 @@ func (u *unpacker) member(r io.Reader, name string, layer int) error {
 
 // found takes what in has for the disk, if it is one.
 func (u *unpacker) found(in io.Reader, start []byte, name string) error {
-	if !isDisk(start) {
+	if u.ovf != nil && !u.describes(name) && hasMark(start, opticalMarks) { // a CD of the machine
+		u.seen = append(u.seen, name)
+		return nil
+	}
+	if !isDisk(start) && !u.describes(name) {
+		u.describe(in, name)
 		if name == "" && u.opt.Bootable { // so that gigabytes of nothing are not unpacked first
 			if err := u.opt.checkContents(start); err != nil {
 				return err
@@ -199,15 +207,7 @@ func (u *unpacker) found(in io.Reader, start []byte, name string) error {
 			return nil
 		}
 	}
-	if u.disk != nil {
-		return refuse("contents", "the archive contains several disks (including %.80q and %.80q): unpack it, and import the boot disk", u.name, name)
-	}
-	disk, err := u.s.receive(u.ctx, in, u.opt.MaxFile)
-	if err != nil {
-		return u.broken(err, name)
-	}
-	u.disk, u.name = disk, name
-	return nil
+	return u.add(in, name)
 }
 
 // isDisk says whether a file that begins so is a disk of some format.

@@ -38,7 +38,8 @@ func imageImportCommand() *cobra.Command {
 		Short: "Import a disk image as an AMI",
 		Long: "Validate a disk image, store it, and register it as an AMI. The supported formats are qcow2, raw, VMDK, VHD,\n" +
 			"VHDX, VDI and OVA, optionally compressed as .gz, .xz, .zst, .bz2, .zip or .tar.gz. The format is detected from\n" +
-			"the content, not from the file name.",
+			"the content, not from the file name. An OVA can have several disks, and its descriptor selects the boot mode,\n" +
+			"the platform and the hardware set.",
 		Args: cobra.ExactArgs(1),
 		Example: "  mica image import disk.qcow2 --name web\n" +
 			"  mica image import https://example.org/disk.qcow2.xz --sha256 CHECKSUM",
@@ -70,6 +71,7 @@ func imageImportCommand() *cobra.Command {
 		},
 	}
 	imageFlags(c, &in)
+	platformFlag(c, &in.Platform)
 	c.Flags().StringVar(&in.SHA256, "sha256", "", "expected SHA-256 `checksum` of the file; a URL requires this flag or --sha512")
 	c.Flags().StringVar(&sha512, "sha512", "", "expected SHA-512 `checksum` of the file; only for URLs")
 	c.Flags().StringVar(&in.Format, "format", "", "expected disk `format`, one of: "+strings.Trim(fmt.Sprint(imagestore.Formats), "[]")+" (default: detected)")
@@ -184,6 +186,11 @@ func (c *adminClient) registerImage(cmd *cobra.Command, source string, in admina
 		fmt.Fprintln(cmd.ErrOrStderr(), "warning:", out.Image.Note)
 	}
 	fmt.Fprintln(cmd.OutOrStdout(), out.ID)
+	if o := out.Image.OVA; o != nil && len(o.Data) > 0 {
+		if err := c.awaitImage(cmd, out.ID); err != nil {
+			return err
+		}
+	}
 	c.notePublic(cmd, out.ID)
 	return c.aliasImported(cmd, out.ID)
 }

@@ -49,6 +49,7 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 	}
 	in.Source, in.Digest, in.SizeBytes, in.VirtualBytes = check.Source, stored.Digest, stored.SizeBytes, stored.VirtualBytes
 	in.Note = stored.Note
+	in.TakeOVA(stored.OVA)
 	if in.BootMode == "" {
 		in.BootMode = stored.BootMode
 	}

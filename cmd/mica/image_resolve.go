@@ -19,6 +19,7 @@ type launchImage struct {
 	Name       string `xml:"name"`
 	Arch       string `xml:"architecture"`
 	BootMode   string `xml:"bootMode"`
+	Platform   string `xml:"platform"`
 	RootDevice string `xml:"rootDeviceName"`
 	RootGiB    int    `xml:"blockDeviceMapping>item>ebs>volumeSize"`
 	Tags       tagSet `xml:"tagSet>item"`

@@ -36,7 +36,7 @@ const (
 )
 
 func imageUploadCommand() *cobra.Command {
-	var name, description, architecture, mode, format, user string
+	var name, description, architecture, mode, format, user, platform string
 	c := &cobra.Command{
 		Use: "upload FILE", Short: "Upload a local disk image as an AMI through the API", Args: cobra.ExactArgs(1),
 		Long: "Validate a disk image as `mica image import` does, upload it with the EBS direct APIs, and register it as an\n" +
@@ -68,12 +68,18 @@ func imageUploadCommand() *cobra.Command {
 			if architecture == "" {
 				architecture = cmp.Or(client.onlyArch(cmd.Context()), string(cpuarch.Native()))
 			}
+			tags = withMachine(tags, platform, disk.Appliance, mode != "")
 			if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
 				mode = disk.BootMode
 			}
 			if err := u.send(cmd.Context(), disk, raw); err != nil {
 				return err
 			}
+			mappings, resumeFiles, err := u.sendData(cmd.Context(), disk)
+			if err != nil {
+				return err
+			}
+			tags = append(tags, mappings...)
 			var made struct {
 				ID string `xml:"imageId"`
 			}
@@ -83,7 +89,9 @@ func imageUploadCommand() *cobra.Command {
 				"BlockDeviceMapping.1.Ebs.VolumeSize", strconv.FormatInt(max((raw.Size+1<<30-1)>>30, adminapi.DefaultRootGiB), 10))...); err != nil {
 				return fmt.Errorf("the disk was uploaded to snapshot %s, but registering the AMI failed: %w", u.Snapshot, err)
 			}
-			_ = os.Remove(u.file)
+			for _, file := range append(resumeFiles, u.file) {
+				_ = os.Remove(file)
+			}
 			fmt.Fprintln(cmd.OutOrStdout(), made.ID)
 			return nil
 		},
@@ -94,6 +102,7 @@ func imageUploadCommand() *cobra.Command {
 	archFlag(c, &architecture)
 	c.Flags().StringVar(&mode, "boot-mode", "", "boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
 	c.Flags().StringVar(&format, "format", "", "expected disk `format` (default: detected)")
+	platformFlag(c, &platform)
 	c.Flags().StringVar(&user, "user", "", userHelp)
 	return c
 }
@@ -130,12 +139,11 @@ func openDisk(ctx context.Context, path string, format imagestore.Format) (disk 
 		return nil, nil, nil, err
 	}
 	defer file.Close()
-	if disk, err = images.Examine(ctx, file, imagestore.Options{Format: format, Bootable: true}); err != nil {
+	if disk, err = images.Examine(ctx, file, imagestore.Options{Format: format, Bootable: true, AllDisks: true}); err != nil {
 		return nil, nil, nil, fmt.Errorf("%s: %w", path, err)
 	}
-	raw, err = images.Export(ctx, disk.Path, imagestore.FormatQcow2, imagestore.FormatRaw)
-	disk.Close()
-	return disk, raw, func() { _ = raw.Close(); _ = images.Close(); clean() }, err
+	raw, err = disk.Raw(ctx)
+	return disk, raw, func() { disk.Close(); _ = raw.Close(); _ = images.Close(); clean() }, err
 }
 
 // imageUpload is a disk on its way into a snapshot. What is exported is kept in a file, so that it goes on after a break.

@@ -42,6 +42,7 @@ type instance struct {
 	Launched    time.Time `xml:"launchTime"`
 	Tags        tagSet    `xml:"tagSet>item"`
 	KeyName     string    `xml:"keyName"`
+	Platform    string    `xml:"platform"`
 	GroupIDs    []string  `xml:"groupSet>item>groupId"`
 	Disks       []struct {
 		Volume  string `xml:"ebs>volumeId"`

@@ -1,7 +1,10 @@
 package main
 
 import (
+	"crypto"
 	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/rsa"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/pem"
@@ -22,7 +25,9 @@ import (
 )
 
 // defaultKeys are ssh's default identities of the types that EC2 supports, in order of preference.
-var defaultKeys = []string{"id_ed25519", "id_rsa"}
+var defaultKeys = []string{"id_ed25519", rsaKeyFile}
+
+const rsaKeyFile = "id_rsa"
 
 // userKey is an SSH key on this machine.
 type userKey struct {
@@ -124,7 +129,12 @@ func createKey(file string, owner *user.User) error {
 	if dir, err := os.Stat(filepath.Dir(file)); err == nil && owner != nil && int(dir.Sys().(*syscall.Stat_t).Uid) != uid {
 		return fmt.Errorf("%s does not belong to %s; change its owner, or pass --ssh-key", filepath.Dir(file), owner.Username)
 	}
-	_, private, err := ed25519.GenerateKey(nil)
+	var private crypto.PrivateKey
+	if filepath.Base(file) == rsaKeyFile {
+		private, err = rsa.GenerateKey(rand.Reader, 3072)
+	} else {
+		_, private, err = ed25519.GenerateKey(nil)
+	}
 	if err != nil {
 		return err
 	}

@@ -108,6 +108,9 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 	if l.image, err = l.chooseImage(ctx, image); err != nil {
 		return err
 	}
+	if err := l.prepareWindows(); err != nil {
+		return err
+	}
 	if l.instanceType == "" {
 		if l.instanceType, err = l.client.typeOfSize(ctx, l.cpus, l.memoryMiB, l.image.Arch, l.image.BootMode); err != nil {
 			return err
@@ -284,6 +287,10 @@ func (l *launch) report(i *instance, ownKey bool) error {
 	}
 	out := l.cmd.OutOrStdout()
 	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP))
+	if l.image.Platform == platformWindows {
+		l.reportWindows(i)
+		return nil
+	}
 	if !slices.ContainsFunc(l.ports, portRange.allowsSSH) {
 		fmt.Fprintln(out, "Port 22 is closed, because --open does not list it. After you open it in the security group, log in with:")
 	} else {

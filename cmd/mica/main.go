@@ -50,6 +50,7 @@ func root() *cobra.Command {
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), withClusterPort(tokenCommand()), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
 	c.AddCommand(launchCommand(), lsCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), versionCommand())
 	c.AddCommand(initCommand(), quotaCommand(), eventsCommand(), mailCommand())
+	c.AddCommand(passwordCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), instanceCommand(), backupCommand())
 	refuseUnknown(c)

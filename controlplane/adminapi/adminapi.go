@@ -110,6 +110,8 @@ type Image struct {
 	SecureBoot   bool   `json:"secure_boot,omitempty"`
 	TPM          string `json:"tpm_support,omitempty"` // v2.0
 	Public       bool   `json:"public"`
+	Platform     string `json:"platform,omitempty"` // linux or windows; empty: as an OVA says, or else linux
+	OVA          *OVA   `json:"ova,omitempty"`
 	Note         string `json:"note,omitempty"`  // a warning about the file, for the user
 	Check        bool   `json:"check,omitempty"` // only say whether it could be registered: the file comes later
 }

@@ -30,8 +30,8 @@ func (c *Console) listCatalog(w http.ResponseWriter, _ *http.Request) {
 const uploadSilence = time.Minute
 
 // uploadImage receives a disk file as the request's body, and calls ImportImage for it as the user. The query has the file's Size
-// in bytes, and the image's Name, Architecture, LoginUser and Public. A dry run comes first, so a user without permission stores
-// nothing.
+// in bytes, and the image's Name, Architecture, Platform, LoginUser and Public. A dry run comes first, so a user without permission
+// stores nothing.
 //
 // With DryRun in the query, only the checks run. Pages ask that way first, because a browser does not read a refusal while it
 // is still sending.
@@ -77,6 +77,9 @@ func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum st
 	query := r.URL.Query()
 	form.Set("Action", "ImportImage")
 	form.Set("Version", "2016-11-15")
+	if platform := query.Get("Platform"); platform != "" {
+		form.Set("Platform", platform)
+	}
 	if arch := query.Get("Architecture"); arch != "" {
 		form.Set("Architecture", arch)
 	}

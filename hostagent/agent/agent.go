@@ -150,6 +150,7 @@ type Agent struct {
 	builds    firmware.Host // where the host's firmware for guests is
 
 	unbootable unbootable
+	passwords  passwords
 	replugged  replugged
 	snapshots  *snapshots
 	loading    *loading
@@ -411,10 +412,12 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			a.reports.forget(id)
 			a.steps.forget(id)
 			a.unbootable.forget(id)
+			a.passwords.seen.Delete(id)
 			a.replugged.forget(id)
 		}
 		if status != nil {
 			status.Steps = append(status.Steps, a.steps.of(id, status.Epoch)...)
+			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
 				status.Impaired = cmp.Or(a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status))

@@ -209,6 +209,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
 		Features: append([]string{"guest-agent", "instance-store", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
+	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
 	}

@@ -20,8 +20,9 @@ import (
 
 // transfers import disks as snapshots, and export them. They take long, so they have a loop of their own.
 type transfers struct {
-	a    *Agent
-	loop *loop.Loop[string]
+	a     *Agent
+	loop  *loop.Loop[string]
+	spare spareDisks
 
 	mu   sync.Mutex
 	busy map[string]bool // by the id of the snapshot or the export
@@ -37,6 +38,7 @@ func newTransfers(a *Agent) *transfers {
 }
 
 func (t *transfers) keys() iter.Seq[string] {
+	t.dropSpareDisks()
 	var all []string
 	t.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		if i.GetSnapshot().GetImport() != nil {
@@ -134,6 +136,7 @@ var errSource = errors.New("cannot read the disk file")
 func (t *transfers) said(of *agentpb.SnapshotStatus, stage string, percent int) {
 	t.a.reports.snapshot(&agentpb.SnapshotStatus{
 		Id: of.Id, Stage: stage, Progress: int32(percent / 10 * 10), Bytes: of.Bytes, BootMode: of.BootMode, SizeGib: of.SizeGib, Begun: true,
+		Appliance: of.Appliance,
 	})
 }
 
@@ -151,7 +154,7 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 		return err
 	} else if done != nil { // and nobody heard of it
 		status.SizeGib, status.Stored = done.Size>>30, done.Stored
-		return nil
+		return t.describeAgain(ctx, want.Import, status)
 	}
 	path, size, drop, err := t.disk(ctx, want.Import, status)
 	if err != nil {
@@ -177,7 +180,7 @@ func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agen
 		info, err := t.a.cfg.Images.Get(from.Digest)
 		return path, info.VirtualSize, func() {}, err
 	}
-	disk, err := t.examine(ctx, t.a.cfg.Images, from, status)
+	disk, err := t.examineDisk(ctx, t.a.cfg.Images, from, status)
 	if err != nil {
 		return "", 0, nil, err
 	}

@@ -26,7 +26,7 @@ func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, st
 	if t.a.cfg.Scratch == nil || cmp.Or(from.Checksum, from.ChecksumList, from.Upload) == "" {
 		return nil
 	}
-	disk, err := t.examine(ctx, t.a.cfg.Scratch, from, status)
+	disk, err := t.examineDisk(ctx, t.a.cfg.Scratch, from, status)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,9 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	if digest != "" {
 		read.r = digest.Verify(file)
 	}
-	disk, err := images.Examine(ctx, read, imagestore.Options{Format: imagestore.Format(from.Format), Size: max(length, 0), Bootable: from.Bootable})
+	disk, err := images.Examine(ctx, read, imagestore.Options{
+		Format: imagestore.Format(from.Format), Size: max(length, 0), Bootable: from.Bootable, AllDisks: from.AllDisks || from.Disk > 0,
+	})
 	switch {
 	case errors.Is(read.err, download.ErrDigest):
 		return nil, read.err

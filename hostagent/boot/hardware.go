@@ -10,6 +10,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// PlatformWindows is the platform of a Windows guest in an assignment. It equals model.PlatformWindows.
+const PlatformWindows = "windows"
+
 var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
 	agentpb.Hardware_ENABLED:  hypervisor.NestingOn,
 	agentpb.Hardware_DISABLED: hypervisor.NestingOff,

@@ -258,6 +258,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		UEFI:          uefi,
 		Disks:         append(disks, store...),
 		GuestAgent:    t.want.GetGuestAgent(),
+		HyperV:        t.want.GetPlatform() == PlatformWindows,
 		ConsoleSocket: t.ConsoleSocket(t.instance),
 		ConsoleLog:    t.ConsoleLog(t.instance),
 		VNC:           t.VNC,

@@ -42,7 +42,8 @@ func (h *host) acceleration(ctx context.Context, cfg Config) Check {
 		c.Status, c.Detail = Fail, r.Reason
 		c.Fix = loadKVM(cfg.arch()) + ", check the firmware settings, and restart Mica; or accept emulation with --accel tcg"
 	case r.Accel == accel.KVM:
-		c.Status, c.Detail = Pass, r.Reason
+		missing, _ := accel.MissingHyperV() // the measurement has just used /dev/kvm
+		c = withHyperV(Check{Name: c.Name, Status: Pass, Detail: r.Reason}, missing)
 	default:
 		c.Status, c.Detail = Warn, r.Reason+"; guests run correctly, but about ten times slower"
 		c.Fix = "use a machine with hardware virtualization and enable it in the firmware " +

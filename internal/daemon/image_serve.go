@@ -54,6 +54,9 @@ func (s *serverProcess) importHere(next http.Handler) http.Handler {
 		if err == nil && !in.Check {
 			in, err = s.operator.Import(r.Context(), in)
 		}
+		if err == nil && !s.node.Stale().Knows(10) {
+			err = forOlderLeader(&in)
+		}
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
@@ -156,7 +159,7 @@ func receiveFile(images *imagestore.Store, blank bool) func(context.Context, adm
 }
 
 func importOptions(in adminapi.Image, blank bool) imagestore.Options {
-	return imagestore.Options{SHA256: in.SHA256, Format: imagestore.Format(in.Format), Size: in.SizeBytes, Bootable: true, Blank: blank}
+	return imagestore.Options{SHA256: in.SHA256, Format: imagestore.Format(in.Format), Size: in.SizeBytes, Bootable: true, Blank: blank, AllDisks: true}
 }
 
 // stored returns the description with what the store knows of the file.
@@ -168,6 +171,7 @@ func stored(in adminapi.Image, info imagestore.Info) adminapi.Image {
 	if in.Source == "" && info.Source != "" {
 		in.Source = "sha256:" + info.Source
 	}
+	in.TakeOVA(describeOVA(info.Appliance))
 	if in.BootMode == "" && info.BootMode != imagestore.BootBIOS { // which is the default: leaders of earlier versions know no other
 		in.BootMode = info.BootMode
 	}

@@ -26,6 +26,11 @@ func neededFiles(r store.Reader) map[string]bool {
 			needed[i.Digest] = true
 		}
 	}
+	for h := range store.Hosts.List(r) {
+		for s := range store.Snapshots.By(r, "busy", h.ID) { // such as the other disks of an OVA
+			needed[s.Import.Digest] = true
+		}
+	}
 	for v := range store.Volumes.List(r) {
 		needed[v.ImageDigest] = true
 	}

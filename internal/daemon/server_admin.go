@@ -67,6 +67,7 @@ func (s *serverProcess) registerImage(tx *store.Tx, in adminapi.Image) (string, 
 	image, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{
 		Owner: model.Owned{Account: s.cfg.AccountID, Region: in.Region}, Name: in.Name, Description: in.Description, Arch: in.Arch,
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes, BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM, Public: in.Public,
+		Platform: in.ImagePlatform(), Compatible: in.OVA != nil && !in.OVA.Virtio, Data: dataDisks(in.OVA),
 		RootDevice: publisher.RootDevice(tx, in.Name), RootGiB: cmp.Or(in.RootGiB, adminapi.DefaultRootGiB),
 	})
 	if err != nil {

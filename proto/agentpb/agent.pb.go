@@ -1930,10 +1930,9 @@ type Boot struct {
 	BurstMbps    int32  `protobuf:"varint,32,opt,name=burst_mbps,json=burstMbps,proto3" json:"burst_mbps,omitempty"`
 	Machine      string `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"` // the machine type to start the guest with; empty: the hypervisor's default
 	// firmware is what the guest starts by, of what its host said that it has; none: a BIOS.
-	Firmware  []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`
-	Platform  string   `protobuf:"bytes,820,opt,name=platform,proto3" json:"platform,omitempty"`                     // windows or empty; only for hosts with the feature "windows"
-	ConfirmCd bool     `protobuf:"varint,821,opt,name=confirm_cd,json=confirmCd,proto3" json:"confirm_cd,omitempty"` // the host presses a key when the firmware starts a CD, as the Windows installer requires
-	Disks     []*Disk  `protobuf:"bytes,180,rep,name=disks,proto3" json:"disks,omitempty"`                           // volumes besides the root
+	Firmware []string `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`
+	Platform string   `protobuf:"bytes,820,opt,name=platform,proto3" json:"platform,omitempty"` // windows or empty; only for hosts with the feature "windows"
+	Disks    []*Disk  `protobuf:"bytes,180,rep,name=disks,proto3" json:"disks,omitempty"`       // volumes besides the root
 	// uefi_data is what the variables of the guest's firmware begin as, in EC2's form, where firmware has "uefi-variables".
 	UefiData []byte `protobuf:"bytes,430,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"`
 	// memory names saved memory: the boot that was hibernated, or a Template. A guest that starts continues from it if the
@@ -2141,13 +2140,6 @@ func (x *Boot) GetPlatform() string {
 		return x.Platform
 	}
 	return ""
-}
-
-func (x *Boot) GetConfirmCd() bool {
-	if x != nil {
-		return x.ConfirmCd
-	}
-	return false
 }
 
 func (x *Boot) GetDisks() []*Disk {
@@ -11829,8 +11821,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\x98\n" +
-	"\n" +
+	"\x05value\"\xf8\t\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -11862,9 +11853,7 @@ const file_agent_proto_rawDesc = "" +
 	"burst_mbps\x18  \x01(\x05R\tburstMbps\x12\x19\n" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12\x1a\n" +
 	"\bfirmware\x18d \x03(\tR\bfirmware\x12\x1b\n" +
-	"\bplatform\x18\xb4\x06 \x01(\tR\bplatform\x12\x1e\n" +
-	"\n" +
-	"confirm_cd\x18\xb5\x06 \x01(\bR\tconfirmCd\x12*\n" +
+	"\bplatform\x18\xb4\x06 \x01(\tR\bplatform\x12*\n" +
 	"\x05disks\x18\xb4\x01 \x03(\v2\x13.mica.agent.v1.DiskR\x05disks\x12\x1c\n" +
 	"\tuefi_data\x18\xae\x03 \x01(\fR\buefiData\x12\x17\n" +
 	"\x06memory\x18\xf4\x03 \x01(\tR\x06memory\x12\x1d\n" +

@@ -28,6 +28,7 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 				HTTPTokens: m.HttpTokens, HopLimit: int(m.HopLimit), HTTPEndpoint: m.HttpEndpoint, InstanceTags: m.InstanceTags, HTTPIPv6: "disabled",
 			},
 			LaunchTime: began, Created: began, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
+			Platform: b.Platform,
 		},
 		Boot: model.Boot{
 			ID: model.BootID(b.InstanceId, b.Epoch), Instance: b.InstanceId, Epoch: b.Epoch, Host: stray.Host, VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib),

@@ -196,6 +196,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
 		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
 		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
+		Platform:   i.Platform,
 		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
 		Recoverable: lifecycle.Recoverable(a.r, i, b), LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),

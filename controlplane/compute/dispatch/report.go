@@ -98,7 +98,8 @@ func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 	out := lifecycle.BootReport{
 		Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(b.Phase), Cause: model.EndCause(b.Cause), Guarded: b.Guarded, Impaired: b.Impaired,
 		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
-		Reason: model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
+		Reason:       model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
+		PasswordData: b.PasswordData,
 	}
 	for _, t := range b.Attachments {
 		out.Attachments = append(out.Attachments, lifecycle.AttachmentReport{ID: t.Id, Gone: t.State == agentpb.AttachmentStatus_DETACHED})

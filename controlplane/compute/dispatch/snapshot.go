@@ -24,6 +24,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 		out.VolumeId, out.Import = "", &agentpb.Import{
 			Url: s.Import.URL, Reach: s.Import.Reach, Place: s.Import.Place, Object: s.Import.Object, Digest: s.Import.Digest, Format: s.Import.Format, Bootable: s.Import.Bootable,
 			Upload: s.Import.Upload, Checksum: s.Import.Checksum, ChecksumList: s.Import.ChecksumList,
+			AllDisks: s.Import.OVA.All, Described: s.Import.Stage == "converting", Disk: int32(s.Import.OVA.Index), Root: s.Import.OVA.Root,
 		}
 	}
 	if u := s.Upload; u.Sent {
@@ -74,7 +75,8 @@ var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
 func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	return lifecycle.SnapshotReport{
 		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
-		SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum,
+		Appliance: fromAppliance(x.Appliance),
+		SizeGiB:   int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum,
 	}
 }
 

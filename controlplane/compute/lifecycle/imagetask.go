@@ -33,6 +33,14 @@ func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 
 // Importer returns the host that would import a disk, or ErrNoRepository.
 func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Host, error) {
+	readsOVA := func(h *model.Host) bool {
+		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks)
+	}
+	if from.OVA.All { // the file may be an OVA; older hosts can import any other
+		if h := carrier(r, region, readsOVA); h != nil {
+			return h, nil
+		}
+	}
 	if h := carrier(r, region, func(h *model.Host) bool { return h.Repository != "" && canImport(h, from) }); h != nil {
 		return h, nil
 	}
@@ -44,6 +52,9 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 
 // canImport excludes hosts of earlier releases from an import whose checksum they would ignore.
 func canImport(h *model.Host, from *model.DiskImport) bool {
+	if from.OVA.Index > 0 && !slices.Contains(h.Features, model.FeatureOVADisks) {
+		return false
+	}
 	return !from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports)
 }
 
@@ -158,7 +169,7 @@ func settleTasks(tx *store.Tx, s *model.Snapshot) error {
 				err = dropImported(tx, &next)
 			}
 		case whole:
-			err = finishImport(tx, &next)
+			err = continueImport(tx, &next)
 		}
 		if err != nil {
 			return err
@@ -195,6 +206,9 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 		i.Devices = append(i.Devices, model.ImageDevice{
 			Device: d.Device, Shape: model.VolumeShape{SizeGiB: s.SizeGiB, Type: "gp2"}, SnapshotID: s.ID, DeleteOnTermination: true, Encrypted: s.KMSKey != "",
 		})
+	}
+	if err := describeMachine(tx, t, root, i); err != nil {
+		return err
 	}
 	t.Image, i.Source = i.ID, root.Import.Checksum
 	if t.Result != (model.ImportedImage{}) {

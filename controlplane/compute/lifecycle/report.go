@@ -43,7 +43,8 @@ type BootReport struct {
 	// here, too.
 	DiskDeleted bool
 
-	Attachments []AttachmentReport // of a guest that runs
+	Attachments  []AttachmentReport // of a guest that runs
+	PasswordData string             // that a Windows guest printed
 }
 
 // Bounds of what a host may write into a boot: it is not trusted to be sane.
@@ -92,6 +93,10 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		}
 		i = store.Instances.Get(tx, i.ID)
 	}
+	i, err := reportPassword(tx, i, st.PasswordData)
+	if err != nil {
+		return err
+	}
 	next, changed := merge(*b, st, tx.Now())
 	if !changed {
 		return nil
@@ -105,12 +110,11 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		next.Cause = causeUnsaid(i, b)
 	}
 	if ended && next.Cause == model.EndAsked && i.Effective() == model.WantRunning && ReplacingRoot(tx, i.ID) == nil {
-		var err error
 		if i, err = endedBefore(tx, i, st.DiskDeleted); err != nil {
 			return err
 		}
 	}
-	i, err := followMemory(tx, i, &next)
+	i, err = followMemory(tx, i, &next)
 	if err != nil {
 		return err
 	}

@@ -25,11 +25,12 @@ type SnapshotReport struct {
 	Written  time.Time // when blocks of it came last, if they are sent
 
 	// What follows is of a disk that is imported or exported.
-	SizeGiB  int
-	Bytes    int64 // of its file
-	Stage    string
-	BootMode string
-	Checksum string // that its file was verified against
+	SizeGiB   int
+	Bytes     int64 // of its file
+	Appliance model.Appliance
+	Stage     string
+	BootMode  string
+	Checksum  string // that its file was verified against
 }
 
 // ErrNoRepository says that a volume's host has no place for snapshots.
@@ -66,6 +67,7 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, h.Repository, v.KMSKey
+	s.Platform = platformOf(tx, v)
 	if p := parentOf(tx, v, h.Repository); p != nil && !full {
 		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
 	} else if s.Line = s.ID; v.KMSKey != "" {
@@ -89,6 +91,7 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), UnknownVolume, of.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.Copied, s.Begun = model.SnapshotPending, host, of.Repository, true, true
+	s.Platform = of.Platform
 	if s.KMSKey == of.KMSKey && (s.KMSKey == "" || bytes.Equal(s.Key, of.Key)) {
 		s.Parent, s.Line, s.Key = of.ID, of.Line, of.Key
 	} else {
@@ -196,6 +199,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	if s.Import.Is() {
 		next.SizeGiB, next.Import.Bytes = max(s.SizeGiB, r.SizeGiB), max(s.Import.Bytes, r.Bytes)
 		next.Import.Stage, next.Import.BootMode = r.Stage, cmp.Or(r.BootMode, s.Import.BootMode)
+		next.Import.Appliance = cmp.Or(s.Import.Appliance, r.Appliance)
 		if s.Import.ChecksumList != "" {
 			next.Import.Checksum = cmp.Or(s.Import.Checksum, clip(r.Checksum))
 		}

@@ -38,7 +38,7 @@ func (r *accessOf) createdKeys(in wire.Input, k conditionKeys) {
 	switch in := in.(type) {
 	case *gen.CreateCapacityReservationRequest:
 		r.reservationKeys(&model.CapacityReservation{
-			Zone: r.requestedZone(), InstanceType: ptr.Val(in.InstanceType), Total: int(ptr.Val(in.InstanceCount)), Platform: linux,
+			Zone: r.requestedZone(), InstanceType: ptr.Val(in.InstanceType), Total: int(ptr.Val(in.InstanceCount)), Platform: ptr.Or(in.InstancePlatform, linux),
 			Tenancy: ptr.Or(in.Tenancy, resource.TenancyDefault), Match: ptr.Or(in.InstanceMatchCriteria, matchOpen),
 			EBSOptimized: ptr.Val(in.EbsOptimized), Ephemeral: ptr.Val(in.EphemeralStorage), End: ptr.Val(in.EndDate),
 		}, k)

@@ -20,8 +20,8 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// linux is the one platform that there is.
-const linux = "Linux/UNIX"
+// The platforms of capacity reservations. An instance matches only those of its own.
+const linux, windows = "Linux/UNIX", "Windows"
 
 // The criteria by which instances match capacity reservations, and the kinds of their
 // end.
@@ -34,7 +34,7 @@ const (
 
 func (a *API) registerCapacityReservations(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateCapacityReservation", Mutates: true, Resource: "capacity-reservation",
-		Partial: "Linux/UNIX only; no placement groups"}, a.createCapacityReservation)
+		Partial: "Linux/UNIX and Windows only; no placement groups"}, a.createCapacityReservation)
 	wire.Check(r, "CreateCapacityReservation", checkCreateCapacity)
 	wire.Replay(r, "CreateCapacityReservation", func(c *action.Call, id string) (*gen.CreateCapacityReservationResult, error) {
 		row := store.CapacityReservations.Get(c, id)
@@ -55,7 +55,7 @@ func checkCreateCapacity(in *gen.CreateCapacityReservationRequest) error {
 	switch {
 	case *in.InstanceCount < 1 || *in.InstanceCount > maxLaunch:
 		return badCount(*in.InstanceCount)
-	case *in.InstancePlatform != linux:
+	case *in.InstancePlatform != linux && *in.InstancePlatform != windows:
 		return apierr.New("Unsupported", "The requested configuration is currently not supported: the platform %s.", *in.InstancePlatform)
 	case (in.AvailabilityZone == nil) == (in.AvailabilityZoneId == nil):
 		return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
@@ -107,6 +107,11 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 		return nil, apierr.New("Unsupported", "Capacity Reservations do not support the instance type %s, because they cannot hold its "+
 			"GPUs or other host devices. Use a Dedicated Host, or ask the operator of this cloud to grant you a device.", instanceType.Name)
 	}
+	if *in.InstancePlatform == windows {
+		if err := checkWindows(c.Knows(10), instanceType.Arch); err != nil {
+			return nil, err
+		}
+	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "capacity-reservation")
 	if err != nil {
 		return nil, err
@@ -116,7 +121,7 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 		return nil, err
 	}
 	row := &model.CapacityReservation{
-		ID: ids.New(ids.CapacityReserve), Owned: c.Owner(), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: linux,
+		ID: ids.New(ids.CapacityReserve), Owned: c.Owner(), Zone: zone, InstanceType: instanceType.Name, Arch: instanceType.Arch, Accel: instanceType.Accel, Platform: *in.InstancePlatform,
 		Tenancy: ptr.Or(in.Tenancy, resource.TenancyDefault), EBSOptimized: ptr.Val(in.EbsOptimized), Match: ptr.Or(in.InstanceMatchCriteria, matchOpen),
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Total: int(*in.InstanceCount), State: model.ReservationActive, Created: c.Now(),
 		Tags: tags["capacity-reservation"].Clone(),
@@ -294,10 +299,10 @@ func reservationWish(c *action.Call, p model.Placement, s *gen.CapacityReservati
 }
 
 // addSlots lets a request take slots of the reservations that the instance matches.
-func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, r *scheduler.Request) error {
+func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, platform string, r *scheduler.Request) error {
 	fits := func(row *model.CapacityReservation) bool {
 		return row.State == model.ReservationActive && row.InstanceType == instanceType.Name && row.Tenancy == tenancy(p) && row.VCPUs == instanceType.VCPUs &&
-			row.MemoryMiB == instanceType.MemoryMiB && (len(r.Zones) == 0 || slices.Contains(r.Zones, row.Zone))
+			row.Platform == model.PlatformDetails(platform) && row.MemoryMiB == instanceType.MemoryMiB && (len(r.Zones) == 0 || slices.Contains(r.Zones, row.Zone))
 	}
 	add := func(row *model.CapacityReservation) {
 		for _, h := range slices.Sorted(maps.Keys(row.Slots)) {
@@ -312,8 +317,8 @@ func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, r *
 		}
 		if !fits(row) {
 			return apierr.New("InvalidParameterValue",
-				"The Capacity Reservation '%s' does not match the request. It is for %s instances with %s tenancy in %s.",
-				row.ID, row.InstanceType, row.Tenancy, row.Zone)
+				"The Capacity Reservation '%s' does not match the request. It is for %s instances with %s tenancy in %s, and the platform %s.",
+				row.ID, row.InstanceType, row.Tenancy, row.Zone, row.Platform)
 		}
 		add(row)
 		r.SlotsOnly = true

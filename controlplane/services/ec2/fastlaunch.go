@@ -106,6 +106,8 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 	switch {
 	case err != nil:
 		return nil, err
+	case image.Platform == model.PlatformWindows:
+		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support Windows images, because the instances would share their identity.")
 	case image.TPM != "" || volumes[0].encrypts(c):
 		return nil, apierr.New("UnsupportedOperation",
 			"Fast launch does not support images with a TPM or an encrypted root volume, because the instances would share their keys.")

@@ -60,6 +60,10 @@ type LocalImage struct {
 	TPM          string // v2.0 or empty; with UEFI alone
 	Public       bool
 	Tags         model.Tags
+
+	Platform   string // model.PlatformWindows or empty
+	Compatible bool   // its instances get compatible hardware; Windows implies that
+	Data       []DataDisk
 }
 
 // RegisterLocalImage makes an image of a file in the image store. The same file under
@@ -70,7 +74,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	}
 	for i := range store.Images.By(tx, "name", store.Key(in.Owner.Account, in.Owner.Region, in.Name)) {
 		switch {
-		case i.State != imageAvailable:
+		case i.State != imageAvailable && i.State != lifecycle.ImagePending:
 		case in.Digest != "" && i.Digest == in.Digest, in.Source != "" && i.Source == in.Source:
 			return i, nil
 		default:
@@ -90,6 +94,9 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 		Arch: cmp.Or(in.Arch, "x86_64"), RootDevice: cmp.Or(in.RootDevice, "/dev/xvda"), BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM,
 		SnapshotID: ids.New(ids.Snapshot), ENASupport: true, Public: in.Public, State: imageAvailable,
 		Created: tx.Now(), Tags: in.Tags.Clone(),
+	}
+	if err := addMachine(tx, i, in); err != nil {
+		return nil, err
 	}
 	if root := rootVolume(i); in.RootGiB > root.shape.SizeGiB {
 		var err error
@@ -189,7 +196,7 @@ var imageFilters = wire.FilterTable[*imageRow]{
 		"name":                                       func(i *imageRow) []string { return resource.StringValue(i.Name) },
 		"owner-alias":                                func(i *imageRow) []string { return resource.StringValue(publisher.OwnerAlias(i.publisher)) },
 		"owner-id":                                   func(i *imageRow) []string { return resource.StringValue(i.owner()) },
-		"platform":                                   resource.NoValue[*imageRow],
+		"platform":                                   func(i *imageRow) []string { return resource.StringValue(i.Platform) },
 		"product-code":                               resource.NoValue[*imageRow],
 		"product-code.type":                          resource.NoValue[*imageRow],
 		"ramdisk-id":                                 resource.NoValue[*imageRow],
@@ -330,7 +337,8 @@ func ofMappings(get func(e *gen.EbsBlockDevice, device string) []string) func(*i
 func toImage(i *imageRow) *gen.Image {
 	out := &gen.Image{
 		Architecture: &i.Arch, CreationDate: new(creationDate(i.Created)), ImageId: &i.ID, ImageLocation: new(i.location()),
-		ImageType: new("machine"), Public: &i.Public, OwnerId: new(i.owner()), PlatformDetails: new("Linux/UNIX"), UsageOperation: new("RunInstances"),
+		ImageType: new("machine"), Public: &i.Public, OwnerId: new(i.owner()),
+		Platform: ptr.NonZero(i.Platform), PlatformDetails: new(model.PlatformDetails(i.Platform)), UsageOperation: new(usageOperation(i.Platform)),
 		State: &i.State, BlockDeviceMappings: imageMapping(i.Image), EnaSupport: &i.ENASupport, Hypervisor: new("xen"),
 		Name: &i.Name, RootDeviceName: &i.RootDevice, RootDeviceType: new("ebs"), SriovNetSupport: new("simple"), VirtualizationType: new("hvm"),
 		BootMode: ptr.NonZero(i.BootMode), Tags: resource.ToTags(i.tags()), DeregistrationProtection: new(cmp.Or(i.Protection, unprotected)), DeprecationTime: deprecationTime(i.Image),

@@ -91,7 +91,7 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 	out := &model.Image{
 		VirtualBytes: int64(v.SizeGiB) << 30, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: defaultBootMode(i.Arch), ENASupport: true,
-		State: lifecycle.ImagePending, Created: c.Now(), OfInstance: i.ID,
+		State: lifecycle.ImagePending, Created: c.Now(), OfInstance: i.ID, Platform: i.Platform,
 	}
 	if base := store.Images.Get(c, i.ImageID); base != nil {
 		out.BootMode, out.SecureBoot, out.TPM, out.IMDSSupport = base.BootMode, base.SecureBoot, base.TPM, base.IMDSSupport

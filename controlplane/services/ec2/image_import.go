@@ -208,7 +208,11 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 	t := &model.ImageTask{
 		ID: ids.New(ids.ImportImage), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), State: model.TaskActive,
 		Tags: resource.NewTags(in.TagSpecifications, "import-image-task"),
-		Arch: ptr.Or(in.Architecture, "x86_64"), BootMode: ptr.Val(in.BootMode), Platform: ptr.Or(in.Platform, "Linux"),
+		Arch: ptr.Or(in.Architecture, "x86_64"), BootMode: ptr.Val(in.BootMode),
+	}
+	var err error
+	if t.Platform, err = importPlatform(c, in); err != nil {
+		return nil, err
 	}
 	plan, err := a.planImport(c, in, t)
 	if err != nil || plan.existing != nil {
@@ -233,6 +237,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 func (a *API) importDisks(c *action.Call, in *gen.ImportImageRequest, task string, plan importPlan) (disks []model.TaskDisk, err error) {
 	start := func(from model.DiskImport, shown model.TaskDisk) (model.TaskDisk, error) {
 		from.Bootable = len(disks) == 0
+		from.OVA.All = len(in.DiskContainers) <= 1 && c.Knows(10)
 		s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: "Created by import task " + task, Import: from})
 		if err == nil {
 			shown.Snapshot = s.ID
@@ -324,7 +329,7 @@ func toImportSnapshotTask(r store.Reader, t *model.ImageTask) *gen.ImportSnapsho
 func toImportImageTask(r store.Reader, t *model.ImageTask) *gen.ImportImageTask {
 	progress, message := taskProgress(r, t)
 	out := &gen.ImportImageTask{
-		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: &t.Platform, ImageId: ptr.NonZero(t.Image), Encrypted: new(false),
+		ImportTaskId: &t.ID, Architecture: &t.Arch, Description: &t.Description, Platform: new(cmp.Or(t.Platform, "Linux")), ImageId: ptr.NonZero(t.Image), Encrypted: new(false),
 		Progress: progress, Status: new(taskStatus(t)), StatusMessage: message, BootMode: ptr.NonZero(t.BootMode), Tags: resource.ToTags(t.Tags),
 	}
 	for _, d := range t.Disks {

@@ -42,10 +42,14 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if base.Arch == archARM {
 		mode = ptr.Or(in.BootMode, bootUEFI)
 	}
+	platform, err := registeredPlatform(c, base, tags["image"])
+	if err != nil {
+		return nil, err
+	}
 	made, err := RegisterLocalImage(c.Tx, LocalImage{
 		Owner: c.Owner(), Name: ptr.Val(in.Name), Description: ptr.Val(in.Description), Digest: base.Digest, Source: base.Source,
 		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: ptr.Val(in.RootDeviceName),
-		BootMode: mode, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"],
+		BootMode: mode, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"], Platform: platform,
 	})
 	if err != nil {
 		return nil, err

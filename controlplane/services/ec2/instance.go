@@ -137,8 +137,8 @@ var (
 	virtualizationHVM = new("hvm")
 	hypervisorXen     = new("xen")
 	rootDeviceEBS     = new("ebs")
-	platformLinux     = new("Linux/UNIX")
-	usageRunInstances = new("RunInstances")
+	platformDetails   = map[string]*string{"": new(model.PlatformDetails("")), model.PlatformWindows: new(model.PlatformDetails(model.PlatformWindows))}
+	usageOperations   = map[string]*string{"": new(usageOperation("")), model.PlatformWindows: new(usageOperation(model.PlatformWindows))}
 
 	openReservations = &gen.CapacityReservationSpecificationResponse{CapacityReservationPreference: new("open")}
 	hibernation      = map[bool]*gen.HibernationOptions{false: {Configured: no}, true: {Configured: yes}}
@@ -162,7 +162,8 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		HibernationOptions:               hibernation[i.Hibernation],
 		EnclaveOptions:                   noEnclave,
 		MetadataOptions:                  metadataOptions(i.Instance, "applied"),
-		PlatformDetails:                  platformLinux, UsageOperation: usageRunInstances, UsageOperationUpdateTime: &i.Created,
+		Platform:                         ptr.NonZero(i.Platform),
+		PlatformDetails:                  platformDetails[i.Platform], UsageOperation: usageOperations[i.Platform], UsageOperationUpdateTime: &i.Created,
 		MaintenanceOptions:      &gen.InstanceMaintenanceOptions{AutoRecovery: new(autoRecovery(i))},
 		CurrentInstanceBootMode: new(currentBootMode(i.Instance)), TpmSupport: tpmSupport(i.Instance),
 	}

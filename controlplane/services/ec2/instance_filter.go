@@ -44,7 +44,8 @@ func instanceFields() map[string]instanceField {
 		"monitoring-state":                    func(i *instanceRow) []string { return resource.StringValue(monitoringState(i)) },
 		"operator.managed":                    resource.ConstantValue[*instanceRow]("false"),
 		"owner-id":                            func(i *instanceRow) []string { return resource.StringValue(i.Account) },
-		"platform-details":                    resource.ConstantValue[*instanceRow]("Linux/UNIX"),
+		"platform-details":                    func(i *instanceRow) []string { return resource.StringValue(model.PlatformDetails(i.Platform)) },
+		"platform":                            func(i *instanceRow) []string { return resource.StringValue(i.Platform) },
 		"reason":                              func(i *instanceRow) []string { return resource.StringValue(transition(i)) },
 		"reservation-id":                      func(i *instanceRow) []string { return resource.StringValue(i.ReservationID) },
 		"root-device-name":                    func(i *instanceRow) []string { return resource.StringValue(i.RootDevice) },
@@ -52,7 +53,7 @@ func instanceFields() map[string]instanceField {
 		"state-reason-code":                   func(i *instanceRow) []string { return resource.StringValue(reasonOf(i).Code) },
 		"state-reason-message":                func(i *instanceRow) []string { return resource.StringValue(reasonOf(i).Message) },
 		"subnet-id":                           whileNetworked(func(i *instanceRow) []string { return resource.StringValue(i.SubnetID) }),
-		"usage-operation":                     resource.ConstantValue[*instanceRow]("RunInstances"),
+		"usage-operation":                     func(i *instanceRow) []string { return resource.StringValue(usageOperation(i.Platform)) },
 		"virtualization-type":                 resource.ConstantValue[*instanceRow]("hvm"),
 		"vpc-id":                              whileNetworked(func(i *instanceRow) []string { return resource.StringValue(i.VPCID) }),
 		"enclave-options.enabled":             resource.ConstantValue[*instanceRow]("false"),
@@ -95,7 +96,7 @@ func instanceFields() map[string]instanceField {
 	for _, name := range []string{
 		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-resource-group-arn",
 		"ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal", "outpost-arn",
-		"platform", "product-code", "product-code.type", "ramdisk-id", "requester-id",
+		"product-code", "product-code.type", "ramdisk-id", "requester-id",
 		"tpm-support",
 	} {
 		all[name] = resource.NoValue[*instanceRow]

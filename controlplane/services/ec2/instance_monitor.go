@@ -46,12 +46,3 @@ func setMonitoring(c *action.Call, wanted []string, on bool) ([]*gen.InstanceMon
 	}
 	return out, nil
 }
-
-// getPasswordData is about Windows' first password. Guests of others have none.
-func getPasswordData(c *action.Call, in *gen.GetPasswordDataRequest) (*gen.GetPasswordDataResult, error) {
-	i, err := getInstance(c, in.InstanceId)
-	if err != nil {
-		return nil, err
-	}
-	return &gen.GetPasswordDataResult{InstanceId: &i.ID, PasswordData: new(""), Timestamp: &i.LaunchTime}, nil
-}

@@ -143,7 +143,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 // one is let go of.
 func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *InstanceType) (scheduler.Assignment, error) {
 	zones := []string{i.Zone}
-	request, err := a.placementRequest(c, i.Placement, instanceType, zones)
+	request, err := a.placementRequest(c, i.Placement, instanceType, i.Platform, zones)
 	if err != nil {
 		return scheduler.Assignment{}, err
 	}

@@ -215,6 +215,9 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 			return nil, noKeyPair(*in.KeyName)
 		}
 	}
+	if err := checkWindowsKey(l.image, l.key); err != nil {
+		return nil, err
+	}
 	if l.profile, err = askedProfile(c, c.Account, in.IamInstanceProfile); err != nil {
 		return nil, err
 	}
@@ -304,12 +307,12 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		}
 		zones = slices.Sorted(maps.Keys(spare))
 	}
-	request, err := a.placementRequest(c, l.place, l.instanceType, zones)
+	request, err := a.placementRequest(c, l.place, l.instanceType, l.image.Platform, zones)
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
 	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
-	request.Features = (&model.Instance{Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
+	request.Features = (&model.Instance{Platform: l.image.Platform, Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
 	if request.Devices = l.devices; len(l.devices) > 0 {
 		request.Features = append(request.Features, model.FeatureHostDevices)
 	}
@@ -358,7 +361,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 	i := &model.Instance{
 		ID: id, Owned: c.Owner(), ReservationID: reservation, LaunchIndex: index,
 		ImageID: l.image.ID, Type: l.instanceType.Name, Arch: l.instanceType.Arch, RootDevice: l.image.RootDevice, RootVolume: ids.Beside(ids.Volume, id),
-		UserData: l.userData, Metadata: l.metadata, CreditSpec: l.credits,
+		UserData: l.userData, Metadata: l.metadata, CreditSpec: l.credits, Platform: l.image.Platform,
 		ShutdownAction: ptr.Or(l.in.InstanceInitiatedShutdownBehavior, "stop"),
 		NoAPIStop:      ptr.Val(l.in.DisableApiStop), NoAPITerminate: ptr.Val(l.in.DisableApiTermination),
 		EBSOptimized: ptr.Val(l.in.EbsOptimized), Monitoring: l.in.Monitoring != nil && ptr.Val(l.in.Monitoring.Enabled),

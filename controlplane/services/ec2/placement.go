@@ -87,7 +87,7 @@ func checkPlacement(c *action.Call, p *model.Placement) error {
 }
 
 // placementRequest turns a placement into a request to the scheduler.
-func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *InstanceType, zones []string) (scheduler.Request, error) {
+func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *InstanceType, platform string, zones []string) (scheduler.Request, error) {
 	r := scheduler.Request{Account: c.Account, Zones: zones, Arch: instanceType.Arch, Accel: instanceType.Accel, VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: 1, Max: 1}
 	switch p.Tenancy {
 	case resource.TenancyDedicated:
@@ -106,7 +106,7 @@ func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *
 			r.Group.Partition = p.Partition
 		}
 	}
-	return r, addSlots(c, p, instanceType, &r)
+	return r, addSlots(c, p, instanceType, platform, &r)
 }
 
 // noRoom is the error for a request that the scheduler refused.

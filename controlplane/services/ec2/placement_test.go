@@ -399,7 +399,7 @@ func TestReservationErrorsAndFilters(t *testing.T) {
 	}
 	soon := time.Now().Add(time.Hour).UTC().Truncate(time.Second)
 	c.fails("InvalidParameterValue", "instanceCount", "CreateCapacityReservation", create("InstanceCount", "0")...)
-	c.fails("Unsupported", "Windows", "CreateCapacityReservation", create("InstancePlatform", "Windows")...)
+	c.fails("Unsupported", "SUSE Linux", "CreateCapacityReservation", create("InstancePlatform", "SUSE Linux")...)
 	c.fails("InvalidParameterCombination", "Availability Zone", "CreateCapacityReservation", create("AvailabilityZoneId", "euc1-az1")...)
 	c.fails("InvalidParameterCombination", "limited", "CreateCapacityReservation", create("EndDateType", "limited")...)
 	c.fails("InvalidParameterCombination", "unlimited", "CreateCapacityReservation", create("EndDateType", "unlimited", "EndDate", soon.Format(time.RFC3339))...)

@@ -132,6 +132,10 @@ func rootOfImage(c *action.Call, i *model.Instance, id string) (content, error) 
 		return content{}, apierr.New("InvalidParameterValue",
 			"The image '%s' has the architecture %s, but the instance '%s' has the architecture %s.", image.ID, image.Arch, i.ID, i.Arch)
 	}
+	if image.Platform != i.Platform {
+		return content{}, apierr.New("InvalidParameterValue", "The image '%s' has the platform %s, but the instance '%s' has the platform %s.",
+			image.ID, model.PlatformDetails(image.Platform), i.ID, model.PlatformDetails(i.Platform))
+	}
 	return content{image.SnapshotID, image.Digest, sizeGiB(image)}, nil
 }
 

@@ -19,6 +19,9 @@ func PlatformDetails(platform string) string {
 	return cmp.Or(map[string]string{PlatformWindows: "Windows"}[platform], "Linux/UNIX")
 }
 
+// MakeWindows marks a new image as Windows. Windows has no virtio drivers until its owner installs them.
+func (i *Image) MakeWindows() { i.Platform, i.Hardware = PlatformWindows, HardwareCompatible }
+
 // Password is the administrator's password of a Windows instance, as its guest last printed it on the console.
 type Password struct {
 	Data string // encrypted to the instance's key pair, in base64

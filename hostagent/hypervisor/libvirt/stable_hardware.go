@@ -41,6 +41,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		d.Features.GIC = theirs.Features.GIC
 	}
 	y.Controllers, y.Videos = x.Controllers, x.Videos
+	inheritHyperV(&d, theirs)
 	y.Graphics = nil
 	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
 		y.Graphics = []libvirtxml.DomainGraphic{{VNC: &libvirtxml.DomainGraphicVNC{

@@ -1,6 +1,7 @@
 package vpc
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"net/netip"
@@ -345,6 +346,10 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 	if err != nil {
 		return nil, err
 	}
+	mac, err := chosenMAC(tx, owner, s.Subnet, s.Tags)
+	if err != nil {
+		return nil, err
+	}
 	id := s.ID
 	for id == "" || s.ID == "" && store.Interfaces.First(tx, "mac", store.Key(s.Subnet.VPC, macOf(id))) != nil {
 		id = ids.Beside(ids.Interface, s.Instance) // the MAC is 40 bits of its digest: another id if it is taken
@@ -356,7 +361,7 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 		Subnet:              s.Subnet.ID,
 		Zone:                s.Subnet.Zone,
 		Description:         s.Description,
-		MAC:                 macOf(id),
+		MAC:                 cmp.Or(mac, macOf(id)),
 		PrivateIP:           addr,
 		AutoPublicIP:        s.AutoPublicIP,
 		Groups:              slices.Clone(s.Groups),

@@ -26,6 +26,7 @@ export interface Instance {
   readonly type: string;
   readonly image: string;
   readonly key: string;
+  readonly windows: boolean;
   readonly vpc: string;
   readonly subnet: string;
   readonly groups: readonly string[];
@@ -78,6 +79,7 @@ export function instanceOf(n: Node, region: string): Instance {
     type: n.text("instanceType"),
     image: n.text("imageId"),
     key: n.text("keyName"),
+    windows: n.text("platform") === "windows",
     vpc: n.text("vpcId"),
     subnet: n.text("subnetId"),
     groups: n.list("groupSet").map((g) => g.text("groupId")),

@@ -23,8 +23,8 @@ export interface CatalogEntry { readonly name: string; readonly title: string; r
 export const loadCatalog = (): Promise<CatalogEntry[]> => json("catalog");
 
 /** Calls ImportImage with the tags that have a value. */
-export function importImage(region: string, arch: string, tags: Readonly<Record<string, string>>, url?: string): Promise<Node> {
-  const params: Params = { Architecture: arch, "DiskContainer.1.Url": url, "TagSpecification.1.ResourceType": "import-image-task" };
+export function importImage(region: string, arch: string, tags: Readonly<Record<string, string>>, url?: string, platform = ""): Promise<Node> {
+  const params: Params = { Architecture: arch, Platform: platform || undefined, "DiskContainer.1.Url": url, "TagSpecification.1.ResourceType": "import-image-task" };
   Object.entries(tags).filter(([, value]) => value !== "").forEach(([key, value], n) => {
     params[`TagSpecification.1.Tag.${n + 1}.Key`] = key;
     params[`TagSpecification.1.Tag.${n + 1}.Value`] = value;

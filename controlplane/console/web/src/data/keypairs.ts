@@ -32,3 +32,8 @@ export async function createKeyPair(region: string, name: string): Promise<void>
   await sendPublicKey(region, name, pair.publicLine);
   save(`${name}.pem`, pair.privateFile);
 }
+
+/** Creates a key pair that a Windows instance can encrypt its password to, and downloads the private key. */
+export async function createRSAKeyPair(region: string, name: string): Promise<void> {
+  save(`${name}.pem`, (await ec2(region, "CreateKeyPair", { KeyName: name, KeyType: "rsa" })).text("keyMaterial"));
+}

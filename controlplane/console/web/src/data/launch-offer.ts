@@ -10,6 +10,7 @@ export interface Image extends Needs {
   readonly name: string;
   readonly description: string;
   readonly rootDevice: string;
+  readonly windows: boolean;
   /** The login user, if it is known. */
   readonly user: string;
 }
@@ -52,6 +53,7 @@ export const anywhere = "0.0.0.0/0";
 const imageOf = (n: Node): Image => ({
   id: n.text("imageId"), name: n.text("name"), description: n.text("description"), rootDevice: n.text("rootDeviceName"),
   arch: n.text("architecture"), uefi: n.text("bootMode") === "uefi", user: n.tags()["mica:login-user"] ?? "",
+  windows: n.text("platform") === "windows",
 });
 
 const subnetOf = (n: Node): Subnet => ({

@@ -5,7 +5,7 @@ import { cloud } from "./cloud.ts";
 import { createGroup, discardGroup } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
-import { createKeyPair, importKeyPair } from "./keypairs.ts";
+import { createKeyPair, createRSAKeyPair, importKeyPair } from "./keypairs.ts";
 import { newKey, pastedKey, type Draft } from "./launch-draft.ts";
 import { anywhere, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
@@ -63,8 +63,10 @@ export function paramsOf(o: Order): Params {
 }
 
 /** Creates the key pair that a draft asks for. The private half of a new key is saved as a file. */
-export const addKey = (region: string, name: string, d: Draft): Promise<void> =>
-  (d.key === pastedKey ? importKeyPair(region, name, d.publicKey) : createKeyPair(region, name));
+export function addKey({ region, images }: Offer, name: string, d: Draft): Promise<void> {
+  if (d.key === pastedKey) return importKeyPair(region, name, d.publicKey);
+  return images.some((i) => i.id === d.image && i.windows) ? createRSAKeyPair(region, name) : createKeyPair(region, name);
+}
 
 /** Creates a launch's security group with its rules, and returns its ID. */
 async function createLaunchGroup(region: string, g: NonNullable<Order["newGroup"]>): Promise<string> {

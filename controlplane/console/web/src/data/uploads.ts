@@ -34,7 +34,7 @@ export function useUploads(): readonly Upload[] {
 }
 
 /** Returns when the server has accepted the request, and sends the file in the background. The server then starts an import task. */
-export async function startUpload(region: string, file: File, image: Record<"Name" | "Architecture" | "LoginUser" | "Public", string>): Promise<void> {
+export async function startUpload(region: string, file: File, image: Record<"Name" | "Architecture" | "Platform" | "LoginUser" | "Public", string>): Promise<void> {
   const path = `upload/${region}?${new URLSearchParams({ ...image, Size: String(file.size) })}`;
   await json(`${path}&DryRun=true`, "POST");
   const request = new XMLHttpRequest(); // fetch does not report the progress of an upload

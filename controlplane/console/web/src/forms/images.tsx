@@ -8,6 +8,7 @@ import { importImage, loadCatalog, nameOfFile, type CatalogEntry } from "../data
 import { startUpload } from "../data/uploads.ts";
 import { choicesOf, type Form, type FormField, type Values } from "../parts/form.ts";
 import { imageWords as w } from "../words/images.ts";
+import { windowsWords } from "../words/windows.ts";
 
 const shareField = (initial: boolean): FormField[] =>
   cloud.session?.operator === true ? [{ kind: "check", name: "share", label: w.shareAll, help: w.shareAllHelp, initial }] : [];
@@ -18,8 +19,11 @@ const archField: FormField = {
   kind: "select", name: "arch", label: w.architecture, help: w.architectureHelp, choices: async (v) => choicesOf(await offeredArchitectures(v.region)),
 };
 
+const platform = (v: Values): string => (v.text("platform") === "detect" ? "" : v.text("platform"));
+
 const imageFields = (): FormField[] => [
   archField,
+  { kind: "select", name: "platform", label: windowsWords.platform, help: windowsWords.platformHelp, choices: windowsWords.platforms },
   { kind: "text", name: "name", label: w.name, help: w.nameHelp, optional: true },
   { kind: "text", name: "user", label: w.loginUser, help: w.loginUserHelp, optional: true },
   ...shareField(false),
@@ -69,7 +73,7 @@ export const urlForm = (): Form => ({
     "mica:checksum": v.text("checksum").split(/\s+/).find((word) => word.length >= 64) ?? v.text("checksum"), // also from a pasted line
     "mica:login-user": v.text("user"),
     "mica:public": shared(v),
-  }, v.text("url")),
+  }, v.text("url"), platform(v)),
 });
 
 export const uploadForm = (): Form => ({
@@ -81,8 +85,9 @@ export const uploadForm = (): Form => ({
     const file = v.file("file"), user = v.text("user");
     if (file === null) return;
     const name = v.text("name") || nameOfFile(file.name);
-    await startUpload(v.region, file, { Name: name, Architecture: v.text("arch"), LoginUser: user, Public: shared(v) });
+    await startUpload(v.region, file, { Name: name, Architecture: v.text("arch"), Platform: platform(v), LoginUser: user, Public: shared(v) });
     const command = ["mica", "image", v.checked("share") ? "import" : "upload", `./${file.name}`, "--name", name, "--region", v.region, "--arch", v.text("arch")];
+    if (platform(v) !== "") command.push("--platform", platform(v).toLowerCase());
     done({ command: [...command, ...(user === "" ? [] : ["--user", user])].map(quoted).join(" ") });
   },
 });

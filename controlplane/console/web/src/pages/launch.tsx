@@ -104,7 +104,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
   const prepare = async (): Promise<Order> => {
     const prepared = await launcher.withPassword(order, draft.password);
     if (!addsKey(draft)) return prepared;
-    await addKey(offer.region, order.key, draft);
+    await addKey(offer, order.key, draft);
     setStart({ notes, offer: { ...offer, keys: [...offer.keys, order.key] } });
     set({ key: order.key });
     return prepared;

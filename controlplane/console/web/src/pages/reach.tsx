@@ -15,6 +15,7 @@ import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 import { Packet } from "./packet.tsx";
+import { WindowsLogin } from "./windows.tsx";
 
 const w = words.reach;
 
@@ -124,7 +125,8 @@ export function Reach({ i }: { i: Instance }): VNode {
       ))}
       <OpenPort i={i} opened={() => count((k) => k + 1)} />
       <Wrong of={unread} />
-      {i.key !== "" && i.publicAddress !== "" && <SSH i={i} closed={rules?.every((r) => !r.ssh) === true} />}
+      {i.windows && <WindowsLogin i={i} />}
+      {!i.windows && i.key !== "" && i.publicAddress !== "" && <SSH i={i} closed={rules?.every((r) => !r.ssh) === true} />}
       <details><summary>{w.try}</summary><Packet to={i} changes={changes} /></details>
     </Part>
   );

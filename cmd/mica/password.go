@@ -1,0 +1,145 @@
+package main
+
+import (
+	"crypto/rsa"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/crypto/ssh"
+	"golang.org/x/term"
+
+	"github.com/micacloud/mica/deploy"
+	"github.com/micacloud/mica/internal/pasted"
+)
+
+func passwordCommand() *cobra.Command {
+	var keyFile string
+	var wait, script bool
+	c := &cobra.Command{
+		Use: "password NAME|ID", Short: "Show the Administrator password of a Windows instance",
+		Long: "Get the encrypted password that a Windows instance printed on its console, and decrypt it on this machine with\n" +
+			"the private key of the instance's key pair.\n\n" +
+			"The image must contain a program that sets and prints the password. --script prints such a PowerShell script.",
+		Example: "  mica password desktop -i my-key.pem\n" +
+			"  mica password --script > Set-MicaPassword.ps1",
+		ValidArgsFunction: completeInstance,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if script {
+				return cobra.NoArgs(cmd, args)
+			}
+			return cobra.ExactArgs(1)(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if script {
+				_, err := fmt.Fprint(cmd.OutOrStdout(), deploy.PasswordScript)
+				return err
+			}
+			return showPassword(cmd, args[0], keyFile, wait)
+		},
+	}
+	clientFlags(c)
+	c.Flags().StringVarP(&keyFile, "identity", "i", "", "private key `file` (default: the key that mica launch used)")
+	c.Flags().BoolVar(&wait, "wait", false, "wait until the instance has printed a password")
+	c.Flags().BoolVar(&script, "script", false, "print the PowerShell script for Windows images instead")
+	return c
+}
+
+func showPassword(cmd *cobra.Command, name, keyFile string, wait bool) error {
+	c, err := newAWSClient(cmd)
+	if err != nil {
+		return err
+	}
+	i, err := c.findInstance(cmd.Context(), name)
+	switch {
+	case err != nil:
+		return err
+	case i.Platform != platformWindows:
+		return fmt.Errorf("%s is not a Windows instance; log in with `mica ssh`", i.label())
+	case i.KeyName == "":
+		return fmt.Errorf("%s was launched without a key pair, so it has the password of its image", i.label())
+	case keyFile == "":
+		if keyFile = identityFor(i.KeyName); keyFile == "" {
+			return fmt.Errorf("specify the private key of the key pair %s with -i", printable(i.KeyName))
+		}
+	}
+	key, err := readRSAKey(cmd, keyFile)
+	if err != nil {
+		return err
+	}
+	data, err := c.passwordData(cmd, i, wait)
+	if err != nil {
+		return err
+	}
+	password, err := decryptPassword(key, data)
+	if err != nil {
+		return fmt.Errorf("%s cannot decrypt the password; specify the private key of the key pair %s with -i", keyFile, printable(i.KeyName))
+	}
+	fmt.Fprintln(cmd.OutOrStdout(), printable(password))
+	return nil
+}
+
+// passwordData returns an instance's encrypted password. With wait, it polls for as long as the instance runs.
+func (c *awsClient) passwordData(cmd *cobra.Command, i *instance, wait bool) (string, error) {
+	for ctx := cmd.Context(); ; {
+		var out struct {
+			Data string `xml:"passwordData"`
+		}
+		switch err := c.ec2(ctx, "GetPasswordData", &out, "InstanceId", i.ID); {
+		case err != nil || out.Data != "":
+			return out.Data, err
+		case i.State != "pending" && i.State != "running":
+			return "", fmt.Errorf("%s is %s and has not printed a password", i.label(), i.State)
+		case !wait:
+			return "", fmt.Errorf("%s has not printed a password yet; add --wait, or check that its image runs the script from `mica password --script`", i.label())
+		}
+		select {
+		case <-ctx.Done():
+			return "", ctx.Err()
+		case <-time.After(2 * time.Second):
+		}
+		var err error
+		if i, err = c.findInstance(ctx, i.ID); err != nil {
+			return "", err
+		}
+	}
+}
+
+// readRSAKey reads a private key in PEM or OpenSSH's format. It asks for a passphrase on the terminal.
+func readRSAKey(cmd *cobra.Command, file string) (*rsa.PrivateKey, error) {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("read the private key: %w", err)
+	}
+	text := []byte(pasted.Text(data))
+	key, err := ssh.ParseRawPrivateKey(text)
+	if _, locked := errors.AsType[*ssh.PassphraseMissingError](err); locked && term.IsTerminal(int(os.Stdin.Fd())) {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Passphrase for %s: ", file)
+		var passphrase []byte
+		passphrase, err = term.ReadPassword(int(os.Stdin.Fd()))
+		if fmt.Fprintln(cmd.ErrOrStderr()); err == nil {
+			key, err = ssh.ParseRawPrivateKeyWithPassphrase(text, passphrase)
+		}
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot read a private key from %s: %w", file, err)
+	}
+	if key, ok := key.(*rsa.PrivateKey); ok {
+		return key, nil
+	}
+	return nil, fmt.Errorf("%s is not an RSA key, so it is not the key of a Windows instance", file)
+}
+
+func decryptPassword(key *rsa.PrivateKey, data string) (string, error) {
+	encrypted, err := base64.StdEncoding.DecodeString(strings.TrimSpace(data))
+	if err != nil {
+		return "", err
+	}
+	//lint:ignore SA1019 EC2 defines the padding, and nobody else learns whether it was valid
+	password, err := rsa.DecryptPKCS1v15(nil, key, encrypted)
+	return string(password), err
+}

@@ -1,0 +1,55 @@
+package console
+
+import (
+	"bytes"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io/fs"
+)
+
+const (
+	// maxPasswordBlock has room for the ciphertext of an RSA key with 16,384 bits, in base64 with line breaks.
+	maxPasswordBlock = 4096
+	// maxLogFile and maxBackups are twice virtlogd's defaults.
+	maxLogFile, maxBackups = 4 << 20, 6
+)
+
+// Password returns the base64 text of the last complete <Password> block in a console's output, or "". EC2's agents for
+// Windows print the administrator's encrypted password this way.
+func Password(output []byte) string {
+	for {
+		at := bytes.LastIndex(output, []byte("<Password>"))
+		if at < 0 {
+			return ""
+		}
+		rest := output[at+len("<Password>"):]
+		block, _, closed := bytes.Cut(rest[:min(len(rest), maxPasswordBlock)], []byte("</Password>"))
+		text := string(bytes.Join(bytes.Fields(escapes.ReplaceAll(block, nil)), nil))
+		if _, err := base64.StdEncoding.DecodeString(text); closed && text != "" && err == nil {
+			return text
+		}
+		output = output[:at]
+	}
+}
+
+// LoggedPassword is Password for a console log, including its rotated files.
+func LoggedPassword(path string) (string, error) {
+	var newer []byte // the start of the files that were read: a block can span a rotation
+	for n := -1; n < maxBackups; n++ {
+		name := path
+		if n >= 0 {
+			name = fmt.Sprintf("%s.%d", path, n)
+		}
+		text, _, err := tailOf(name, maxLogFile)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", fmt.Errorf("console log: %w", err)
+		}
+		text = append(text, newer...)
+		if found := Password(text); found != "" {
+			return found, nil
+		}
+		newer = text[:min(len(text), 2*maxPasswordBlock)]
+	}
+	return "", nil
+}
