@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/metrics"
+	"github.com/micacloud/mica/hostagent/topology"
 	"github.com/micacloud/mica/internal/cpuarch"
 
 	"github.com/micacloud/mica/hostagent/blockserver"
@@ -52,6 +53,7 @@ type Config struct {
 
 	VCPUs     int
 	MemoryMiB int64
+	Topology  topology.Host // its dedicated cores and huge pages are included in VCPUs and MemoryMiB
 	HostRun   func() string // names the host's run, which ends with a reboot or a power cut; nil: this machine's
 
 	DataDir, RunDir, Prefix string

@@ -210,6 +210,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Features: append([]string{"guest-agent", "instance-store", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
+	addTopology(hello, c.Topology)
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
 	}

@@ -253,6 +253,8 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		Epoch:         t.o.Record.Epoch,
 		VCPUs:         int(t.want.GetVcpus()),
 		MemoryMiB:     t.want.GetMemoryMib(),
+		Pinning:       pinningOf(t.want.GetPinning()),
+		Burstable:     t.want.GetBurstable(),
 		Accel:         t.Accel,
 		Machine:       t.want.GetMachine(),
 		UEFI:          uefi,

@@ -51,6 +51,8 @@ type Config struct {
 	Accel accel.Mode   // default accel.Auto
 	// AccelCache is where a slow measurement is remembered; empty for nowhere.
 	AccelCache string
+	// DedicatedCPUs is the setting dedicated-cpus; empty uses the setting that the agent last ran with.
+	DedicatedCPUs string
 
 	Listen     []string       // addresses that Mica will listen on; empty ones are left out
 	PublicPool netip.Prefix   // routed by this host; zero for none
@@ -76,6 +78,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 	cfg.setDefaults()
 	checks := []func(context.Context, Config) Check{
 		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
+		h.dedicatedCores, h.cpuWeight,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.forwardPolicy, h.otherFirewalls,
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,

@@ -24,4 +24,6 @@ type Tuning struct {
 	SharedCPUs string
 	// Shares is the guest's CPU weight, in the unit of the host's cgroup version. 0 is the default weight.
 	Shares int
+	// OneNode says that the host has only one NUMA node.
+	OneNode bool
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/serverlink"
 	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/topology"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/pki"
@@ -181,6 +182,9 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 		base.VCPUs = cmp.Or(useCores(&host, cores.Kinds(""), cfg.GuestCores, log), base.VCPUs)
 	}
 	base.CPU = host.CPU
+	if base.Topology, err = hostTopology(cfg, host.GuestCPUs, log); err != nil {
+		return nil, err
+	}
 	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
 		return nil, err
 	}
@@ -191,7 +195,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
 		return nil, fmt.Errorf("ceph-pool: %w", err)
 	}
-	driver := openDriver(cfg, log, host)
+	driver := openDriver(cfg, log, host, base.Topology)
 	h.close = driver.Close
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
@@ -247,8 +251,8 @@ func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.A
 }
 
 // openDriver connects to libvirt when it is first needed.
-func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host) *libvirt.Driver {
-	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host}
+func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host, cpus topology.Host) *libvirt.Driver {
+	opt := libvirt.Options{Prefix: cfg.NamePrefix, Log: log, Host: host, Topology: cpus}
 	if cfg.LibvirtURI != "" {
 		opt.Sockets = []string{cfg.LibvirtURI}
 	}
@@ -286,6 +290,7 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 		c.Zone = zones[n%len(zones)]
 		c.Region = c.Zone[:len(c.Zone)-1]
 		c.VCPUs, c.MemoryMiB, c.Accel = cfg.SimVCPUs, memory, "sim"
+		c.Topology = simTopology(cfg, memory)
 		if n >= cfg.SimHosts-cfg.SimARM {
 			c.Arch = "arm64"
 		}

@@ -53,6 +53,8 @@ type Config struct {
 	PublicURL       string   `flag:"public-url"`
 	TrustedProxy    []string `flag:"trusted-proxy"`
 
+	DedicatedCPUs string `flag:"dedicated-cpus"`
+
 	Hypervisor  string  `flag:"hypervisor"`
 	LibvirtURI  string  `flag:"libvirt-socket"`
 	Accel       string  `flag:"accel"`

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/cpuset"
 )
 
 var (
@@ -118,10 +119,12 @@ func (c *Config) checkHost() error {
 	// A server has no flags for these two, but it may share its file with a host.
 	c.Hypervisor, c.Accel = cmp.Or(c.Hypervisor, "sim"), cmp.Or(c.Accel, "auto")
 	_, sizeErr := ParseSize(c.SimMemory)
+	_, cpusErr := cpuset.Parse(c.DedicatedCPUs)
 	return cmp.Or(
 		c.require(c.Hypervisor == "libvirt" || c.Hypervisor == "sim", "hypervisor", c.Hypervisor, "libvirt or sim"),
 		c.require(slices.Contains([]string{"auto", "kvm", "tcg"}, c.Accel), "accel", c.Accel, "auto, kvm or tcg"),
 		c.checkArch(),
+		c.require(cpusErr == nil, "dedicated-cpus", c.DedicatedCPUs, "a list of CPU numbers and ranges, such as 2-7,10-15"),
 		c.require(c.TunnelPort >= 0 && c.TunnelPort <= 65535, "tunnel-port", c.TunnelPort, "a UDP port"),
 		c.require(c.MovePort >= 0 && c.MovePort <= 65535, "migration-port", c.MovePort, "a TCP port, or 0 for none"),
 		c.require(c.SimMemory == "" || sizeErr == nil, "sim-memory", c.SimMemory, "a size such as 512M or 256G"),

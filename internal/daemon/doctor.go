@@ -18,7 +18,7 @@ func doctorConfig(cfg *Config) doctor.Config {
 		DataDir: cfg.DataDir, RunDir: cfg.RunDir, Prefix: cfg.NamePrefix, QEMU: cfg.Emulator, Accel: cfg.accelMode(),
 		Arch: cfg.guestArch(), Cores: cfg.GuestCores,
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
-		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(),
+		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(), DedicatedCPUs: cfg.DedicatedCPUs,
 		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
+	"github.com/micacloud/mica/hostagent/topology"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
@@ -44,5 +45,5 @@ func endGuests(ctx context.Context, cfg *Config) error {
 
 // newDriver returns a driver for commands that start no guests.
 func newDriver(cfg *Config, log *slog.Logger) *libvirt.Driver {
-	return openDriver(cfg, log, hypervisor.Host{})
+	return openDriver(cfg, log, hypervisor.Host{}, topology.Host{})
 }

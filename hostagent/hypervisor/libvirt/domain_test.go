@@ -46,7 +46,12 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	board := arm
 	board.Accel, board.VNC, board.MaxNICs, board.Host.GuestCPUs = hypervisor.KVM, true, 2, "4-7"
 	board.UEFI = &hypervisor.UEFI{Code: arm.UEFI.Code, Variables: arm.UEFI.Variables, TPM: uefi.UEFI.TPM}
+	dedicated, burstable := plain, plain
+	dedicated.Threads, dedicated.IOThreads, dedicated.Tuning = 2, 1, hypervisor.Tuning{SharedCPUs: "4-5"}
+	dedicated.Pinning = &hypervisor.Pinning{Node: 1, VCPUs: []int{6, 7}, PageKiB: 1 << 20}
+	burstable.Burstable, burstable.Tuning = true, hypervisor.Tuning{SharedCPUs: "0-1,4-5", Shares: 25}
 	return map[string]hypervisor.Spec{
+		"dedicated": dedicated, "burstable": burstable,
 		"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi, "kvm-amd-threads-queues": tuned,
 		"arm64-tcg": arm, "arm64-kvm-vnc-tpm": board,
 	}

@@ -16,6 +16,7 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/topology"
 )
 
 // Options say where libvirtd is and how patient to be. Zero fields take the default.
@@ -32,6 +33,7 @@ type Options struct {
 	Backoff    [2]time.Duration // between connection attempts, first and longest; 100 ms, 5 s
 	Log        *slog.Logger     // slog.Default
 	Host       hypervisor.Host  // settings of all guests
+	Topology   topology.Host    // with its dedicated cores; zero leaves all guests unpinned
 }
 
 func (o Options) withDefaults() Options {
@@ -76,6 +78,7 @@ type Driver struct {
 
 	lanes     lanes
 	groups    groups
+	cores     cores
 	measuring measuring
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
 	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
@@ -139,6 +142,9 @@ func Open(opt Options) *Driver {
 	d.conn.onOpen = d.subscribe
 	go func() {
 		defer close(d.done)
+		var following sync.WaitGroup
+		defer following.Wait()
+		following.Go(func() { d.followSetting(ctx) })
 		d.conn.run(ctx)
 	}()
 	return d
@@ -156,6 +162,11 @@ func (d *Driver) Host() hypervisor.Host { return d.opt.Host }
 
 // Start implements hypervisor.Hypervisor.
 func (d *Driver) Start(ctx context.Context, spec hypervisor.Spec) error {
+	return d.tuned(ctx, spec, func(spec hypervisor.Spec) error { return d.boot(ctx, spec) })
+}
+
+// boot starts a guest from its disks.
+func (d *Driver) boot(ctx context.Context, spec hypervisor.Spec) error {
 	return d.start(ctx, spec, func() (string, error) {
 		spec := d.onThisHost(ctx, spec)
 		spec.VNC = spec.VNC && d.vnc(ctx, spec.Accel)

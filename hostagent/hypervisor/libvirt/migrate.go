@@ -178,7 +178,15 @@ type arriving struct {
 }
 
 // Receive implements hypervisor.Migrator.
-func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
+func (d *Driver) Receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (m hypervisor.Arriving, err error) {
+	err = d.tuned(ctx, spec, func(spec hypervisor.Spec) (err error) {
+		m, err = d.receive(ctx, spec, route, offer)
+		return err
+	})
+	return m, err
+}
+
+func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hypervisor.Route, offer hypervisor.Offer) (hypervisor.Arriving, error) {
 	fail := func(err error) error { return fmt.Errorf("receive %s/%d: %w", spec.Instance, spec.Epoch, err) }
 	_, g, err := d.find(ctx, spec.Instance)
 	switch {

@@ -151,12 +151,16 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	if err != nil {
 		return fail(err)
 	}
-	spec = d.onThisHost(ctx, spec)
-	def, later, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
+	var later []hypervisor.Device
+	err = d.tuned(ctx, d.onThisHost(ctx, spec), func(spec hypervisor.Spec) error {
+		def, lacking, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
+		if err != nil {
+			return fail(err)
+		}
+		later = lacking
+		return d.start(ctx, spec, def.Marshal)
+	})
 	if err != nil {
-		return fail(err)
-	}
-	if err := d.start(ctx, spec, def.Marshal); err != nil {
 		return err
 	}
 	if err := d.load(ctx, spec.Instance, in); err != nil {

@@ -93,6 +93,9 @@ func (h *Hypervisor) Receive(ctx context.Context, spec hypervisor.Spec, _ hyperv
 	if g := h.guests[spec.Instance]; g != nil {
 		return nil, fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Guest.Epoch))
 	}
+	if err := h.coresFree(spec); err != nil {
+		return nil, fail(err)
+	}
 	g := &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	g.Guest.NICs, g.Guest.Disks = devicesOf(spec)
 	h.guests[spec.Instance] = g

@@ -112,6 +112,9 @@ func (h *Hypervisor) Start(ctx context.Context, spec hypervisor.Spec) error {
 			return nil
 		}
 	}
+	if err := h.coresFree(spec); err != nil {
+		return fmt.Errorf("start %s/%d: %w", spec.Instance, spec.Epoch, err)
+	}
 	g = &guest{Spec: spec, Guest: hypervisor.Guest{Instance: spec.Instance, Epoch: spec.Epoch}}
 	h.guests[spec.Instance] = g
 	h.starts[spec.Instance]++

@@ -1,0 +1,340 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/topology"
+	"github.com/micacloud/mica/internal/cpuset"
+)
+
+// The servers choose a dedicated guest's cores, but this file has the last word: no guest starts on a core that another
+// guest can run on. It goes by the running domains, so the rule holds across crashes and changes of the setting.
+
+// burstableDivisor is how many times less CPU weight a burstable guest has than other guests.
+const burstableDivisor = 4
+
+// repinEvery is the pause between attempts to bring running guests onto the shared CPUs.
+const repinEvery = 5 * time.Second
+
+// cores is what the driver remembers about dedicated guests.
+type cores struct {
+	mu sync.Mutex
+	// leftover are the CPUs outside the dedicated set that guests of an earlier setting hold. It only shrinks.
+	leftover cpuset.Set
+	known    bool                  // leftover has been read
+	starting map[string]cpuset.Set // by instance: dedicated guests that libvirt may not list yet
+
+	noWeight atomic.Bool // libvirt has refused a CPU weight
+}
+
+// tuned calls start with the guest's Tuning. If libvirt cannot set a CPU weight, it calls start again without the weight.
+func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hypervisor.Spec) error) error {
+	var err error
+	if spec.Pinning != nil {
+		if err = d.cores.claim(spec.Instance, spec.Pinning.CPUs()); err == nil {
+			defer d.cores.release(spec.Instance)
+			err = d.clearCores(ctx, spec)
+		}
+	}
+	if err == nil {
+		spec.Tuning, err = d.tuningOf(ctx, spec)
+	}
+	if err != nil {
+		return fmt.Errorf("choose the CPUs of %s/%d: %w", spec.Instance, spec.Epoch, err)
+	}
+	if err = start(spec); spec.Tuning.Shares == 0 || !refusesWeight(err) {
+		return err
+	}
+	d.opt.Log.Warn("burstable instances get the default CPU weight, because libvirt cannot use the cpu cgroup controller", "err", err)
+	d.cores.noWeight.Store(true)
+	spec.Tuning.Shares = 0
+	return start(spec)
+}
+
+// refusesWeight recognizes a cpu controller that exists, but that qemu.conf disables or a container does not delegate.
+func refusesWeight(err error) bool {
+	e, ok := errors.AsType[golibvirt.Error](err)
+	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares"},
+		func(words string) bool { return strings.Contains(e.Message, words) })
+}
+
+func (c *cores) claim(instance string, cpus cpuset.Set) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for other, theirs := range c.starting {
+		if other == instance || theirs.Overlaps(cpus) {
+			return errCoresBusy
+		}
+	}
+	if c.starting == nil {
+		c.starting = map[string]cpuset.Set{}
+	}
+	c.starting[instance] = cpus
+	return nil
+}
+
+func (c *cores) release(instance string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.starting, instance)
+}
+
+// errCoresBusy does not name the other guest, because the instance's owner can read it.
+var errCoresBusy = fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrPassing)
+
+// clearCores returns nil only if no other guest can run on a dedicated guest's cores.
+func (d *Driver) clearCores(ctx context.Context, spec hypervisor.Spec) error {
+	host, cpus := d.opt.Topology, cpuset.Set(spec.Pinning.CPUs())
+	if !slices.Equal(host.WholeCores(cpus).Intersect(host.Dedicated).Intersect(host.NodeCPUs(spec.Pinning.Node)), cpus) ||
+		!slices.Equal(host.WholeCores(cpus), cpus) {
+		return fmt.Errorf("the CPUs %v are no longer whole dedicated cores of NUMA node %d; start the instance again", cpus, spec.Pinning.Node)
+	}
+	guests, err := d.readPins(ctx)
+	if err != nil {
+		return err
+	}
+	for _, g := range guests {
+		if g.instance == spec.Instance || !g.reaches(host).Overlaps(cpus) {
+			continue
+		}
+		if g.held(host).Overlaps(cpus) {
+			return errCoresBusy
+		}
+		if err := d.repin(ctx, g); err != nil {
+			d.opt.Log.Warn("cannot move a guest off the dedicated cores", "instance_id", g.instance, "err", err)
+			return errCoresBusy
+		}
+	}
+	return nil
+}
+
+// tuningOf says where the threads of a new guest run.
+func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervisor.Tuning, err error) {
+	host := d.opt.Topology
+	if spec.Burstable && !d.cores.noWeight.Load() {
+		t.Shares = host.DefaultShares / burstableDivisor
+	}
+	if len(host.Nodes) == 0 {
+		return t, nil
+	}
+	var own cpuset.Set
+	if spec.Pinning != nil {
+		own, t.OneNode = spec.Pinning.CPUs(), len(host.Nodes) == 1
+	}
+	shared, err := d.sharedCPUs(ctx, own)
+	if err == nil && len(shared) < len(host.Online()) {
+		t.SharedCPUs = shared.String()
+	}
+	return t, err
+}
+
+// sharedCPUs returns the CPUs for a guest's threads other than dedicated vCPUs. For a guest with its own cores, these are
+// on the same node if possible.
+func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, error) {
+	leftover, known := d.cores.leftovers()
+	if !known {
+		if _, err := d.readPins(ctx); err != nil {
+			return nil, err
+		}
+		leftover, _ = d.cores.leftovers()
+	}
+	shared := d.opt.Topology.Shared(leftover)
+	if len(shared) == 0 {
+		return nil, errors.New("the host has no shared CPUs, because guests from before a change of --dedicated-cpus hold them; " +
+			"stop or migrate those guests")
+	}
+	for _, n := range d.opt.Topology.Nodes {
+		if near := shared.Intersect(n.CPUs()); len(near) > 0 && n.CPUs().Overlaps(own) {
+			return near, nil
+		}
+	}
+	return shared, nil
+}
+
+func (c *cores) leftovers() (cpus cpuset.Set, known bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.leftover, c.known
+}
+
+// pins says where the threads of a running guest may run. An empty set is any CPU.
+type pins struct {
+	instance  string
+	dom       golibvirt.Domain
+	dedicated bool
+	vcpus     []cpuset.Set
+	ioThreads []cpuset.Set // libvirt numbers them from 1
+	emulator  cpuset.Set
+}
+
+// pinsOf reads the definition of a running domain. libvirt writes its CPU lists in the kernel's form.
+func pinsOf(d *libvirtxml.Domain) (g pins, err error) {
+	if d.VCPU == nil {
+		return g, errors.New("the domain has no vCPUs")
+	}
+	parse := func(list string) cpuset.Set {
+		set, bad := cpuset.Parse(list)
+		err = errors.Join(err, bad)
+		return set
+	}
+	g.emulator = parse(d.VCPU.CPUSet)
+	g.vcpus = slices.Repeat([]cpuset.Set{g.emulator}, int(d.VCPU.Value))
+	g.ioThreads = slices.Repeat([]cpuset.Set{g.emulator}, int(d.IOThreads))
+	tune := d.CPUTune
+	if tune == nil {
+		return g, err
+	}
+	g.dedicated = len(tune.VCPUPin) > 0 && d.MemoryBacking != nil && d.MemoryBacking.MemoryHugePages != nil
+	for _, p := range tune.VCPUPin {
+		if p.VCPU < d.VCPU.Value {
+			g.vcpus[p.VCPU] = parse(p.CPUSet)
+		}
+	}
+	for _, p := range tune.IOThreadPin {
+		if p.IOThread >= 1 && p.IOThread <= d.IOThreads {
+			g.ioThreads[p.IOThread-1] = parse(p.CPUSet)
+		}
+	}
+	if tune.EmulatorPin != nil {
+		g.emulator = parse(tune.EmulatorPin.CPUSet)
+	}
+	return g, err
+}
+
+// held returns the cores of a dedicated guest, and none for other guests.
+func (g pins) held(host topology.Host) cpuset.Set {
+	if !g.dedicated {
+		return nil
+	}
+	return host.WholeCores(cpuset.Of(slices.Concat(g.vcpus...)...))
+}
+
+// reaches returns the CPUs that the guest holds or can run on.
+func (g pins) reaches(host topology.Host) cpuset.Set {
+	all := g.held(host)
+	for _, set := range slices.Concat(g.vcpus, g.ioThreads, []cpuset.Set{g.emulator}) {
+		if len(set) == 0 {
+			return host.Online()
+		}
+		all = all.Union(set)
+	}
+	return all
+}
+
+// readPins returns the pins of this driver's running guests, and updates the leftover CPUs.
+func (d *Driver) readPins(ctx context.Context) (guests []pins, err error) {
+	var doms []golibvirt.Domain
+	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+		doms, _, err = l.ConnectListAllDomains(1, golibvirt.ConnectListDomainsActive)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	var held cpuset.Set
+	for _, dom := range doms {
+		instance, ours := strings.CutPrefix(dom.Name, d.opt.Prefix+"-")
+		if !ours {
+			continue
+		}
+		text, err := d.definition(ctx, dom)
+		if hasCode(err, golibvirt.ErrNoDomain) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		var def libvirtxml.Domain
+		if err := def.Unmarshal(text); err != nil {
+			return nil, err
+		}
+		if def.ID == nil || !strings.EqualFold(def.UUID, hypervisor.UUID(instance)) {
+			continue // it has ended since, or is somebody else's under a name like ours
+		}
+		g, err := pinsOf(&def)
+		if err != nil {
+			return nil, err
+		}
+		g.instance, g.dom = instance, dom
+		guests, held = append(guests, g), held.Union(g.held(d.opt.Topology))
+	}
+	d.cores.mu.Lock()
+	defer d.cores.mu.Unlock()
+	if held = held.Minus(d.opt.Topology.Dedicated); d.cores.known {
+		held = held.Intersect(d.cores.leftover) // a concurrent call may have seen a later state
+	}
+	d.cores.leftover, d.cores.known = held, true
+	return guests, nil
+}
+
+// repin moves the threads of a running guest, except dedicated vCPUs, to the shared CPUs.
+func (d *Driver) repin(ctx context.Context, g pins) error {
+	host := d.opt.Topology
+	if !g.reaches(host).Overlaps(host.Online()) {
+		return nil // it was started on the board's other kind of core, and cannot change that while it runs
+	}
+	want, err := d.sharedCPUs(ctx, g.held(host))
+	if err != nil {
+		return err
+	}
+	anywhere := len(want) == len(host.Online())
+	wrong := func(has cpuset.Set) bool { return !slices.Equal(has, want) && !(anywhere && len(has) == 0) }
+	if g.dedicated {
+		g.vcpus = nil
+	}
+	if !wrong(g.emulator) && !slices.ContainsFunc(slices.Concat(g.vcpus, g.ioThreads), wrong) {
+		return nil
+	}
+	mask := make([]byte, want[len(want)-1]/8+1)
+	for _, cpu := range want {
+		mask[cpu/8] |= 1 << (cpu % 8)
+	}
+	d.opt.Log.Info("moving a guest to the shared CPUs", "instance_id", g.instance, "cpus", want.String())
+	return d.reach(ctx, g.instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+		for n := range g.vcpus {
+			if err := l.DomainPinVcpuFlags(g.dom, uint32(n), mask, uint32(golibvirt.DomainAffectLive)); err != nil {
+				return err
+			}
+		}
+		for n := range g.ioThreads {
+			if err := l.DomainPinIothread(g.dom, uint32(n+1), mask, golibvirt.DomainAffectLive); err != nil {
+				return err
+			}
+		}
+		return l.DomainPinEmulator(g.dom, mask, golibvirt.DomainAffectLive)
+	})
+}
+
+// followSetting moves the guests of an earlier agent to this agent's shared CPUs. It returns when all are there and no
+// guest holds leftover CPUs, or when ctx ends.
+func (d *Driver) followSetting(ctx context.Context) {
+	for logged := false; len(d.opt.Topology.Nodes) > 0; {
+		guests, err := d.readPins(ctx)
+		leftover, _ := d.cores.leftovers()
+		for _, g := range guests {
+			err = errors.Join(err, d.repin(ctx, g))
+		}
+		if err == nil && len(leftover) == 0 {
+			return
+		}
+		if err != nil && !logged && ctx.Err() == nil && !errors.Is(err, hypervisor.ErrUnavailable) {
+			d.opt.Log.Warn("cannot move all guests to the shared CPUs yet; trying again", "err", err)
+			logged = true
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(repinEvery):
+		}
+	}
+}

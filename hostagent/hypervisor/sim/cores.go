@@ -1,0 +1,22 @@
+package sim
+
+import (
+	"fmt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/cpuset"
+)
+
+// coresFree refuses dedicated cores that another guest still has, as the libvirt driver does. The caller holds h.mu.
+func (h *Hypervisor) coresFree(spec hypervisor.Spec) error {
+	if spec.Pinning == nil {
+		return nil
+	}
+	cpus := cpuset.Set(spec.Pinning.CPUs())
+	for instance, g := range h.guests {
+		if instance != spec.Instance && g.Guest.State != hypervisor.Ended && cpus.Overlaps(g.Spec.Pinning.CPUs()) {
+			return fmt.Errorf("%w: another guest still uses the dedicated cores", hypervisor.ErrPassing)
+		}
+	}
+	return nil
+}
