@@ -42,6 +42,7 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	}
 	hardware := fromHardware(b.Hardware)
 	out.Boot.Hardware = hardware
+	out.Boot.Pinning, out.Instance.CPUClass = fromPinning(b.Pinning), cpuClassOf(b)
 	// The next start compares the topology with the type's, and clears Custom if they are equal.
 	out.Instance.CPU = model.CPUOptions{
 		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,

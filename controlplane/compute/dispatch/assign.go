@@ -199,6 +199,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		Platform:   i.Platform,
 		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
 		Recoverable: lifecycle.Recoverable(a.r, i, b), LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
+		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 	}
 	if slices.Contains(i.Firmware, model.FirmwareVariables) {

@@ -199,6 +199,9 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		if tx.Knows(4) {
 			row.Features = h.Features
 		}
+		if tx.Knows(10) {
+			row.Nodes, row.CoresProblem = topologyOf(h)
+		}
 		var fixed model.Claims
 		if m := store.Memberships.Get(tx, h.HostId); m != nil {
 			fixed = m.Fixed

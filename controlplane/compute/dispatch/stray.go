@@ -88,7 +88,7 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	out := &model.Stray{
 		ID: model.StrayID(host, b.InstanceId), Host: host, Instance: b.InstanceId, Epoch: b.Epoch, Phase: model.Phase(g.Phase),
 		Owned: model.Owned{Account: b.GetMetadata().GetAccount(), Region: b.GetMetadata().GetRegion()},
-		VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib), Assignment: encoded,
+		VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib), Pinning: fromPinning(b.Pinning), Assignment: encoded,
 	}
 	for _, d := range b.Devices {
 		out.Devices = append(out.Devices, d.Id)

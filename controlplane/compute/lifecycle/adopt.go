@@ -32,6 +32,9 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		}
 		next := *old
 		next.Epoch, next.Interfaces = i.Epoch, i.Interfaces
+		if next.CPUClass = i.CPUClass; i.CPUClass == model.CPUDedicated {
+			next.CPU = i.CPU // a restart needs as many cores
+		}
 		next.Desired, next.DesiredAt, next.Reason, next.Transition = i.Desired, tx.Now(), model.Reason{}, ""
 		i = &next
 		if err := retireBoots(tx, i.ID, s.Epoch); err != nil {

@@ -192,8 +192,9 @@ func hold(tx *store.Tx, b *model.Boot) error {
 	}
 	u := usage(tx, b.Host)
 	u.Boots++
-	u.VCPUs += b.VCPUs
-	u.MemoryMiB += b.MemoryMiB
+	vcpus, memory := b.Shared()
+	u.VCPUs += vcpus
+	u.MemoryMiB += memory
 	if b.Dedicated {
 		u.Dedicated++
 		u.Owner = b.Account
@@ -211,10 +212,11 @@ func hold(tx *store.Tx, b *model.Boot) error {
 func letGoOf(tx *store.Tx, b *model.Boot) error {
 	u := usage(tx, b.Host)
 	u.Boots--
-	u.VCPUs -= b.VCPUs
-	u.MemoryMiB -= b.MemoryMiB
+	vcpus, memory := b.Shared()
+	u.VCPUs -= vcpus
+	u.MemoryMiB -= memory
 	if b.LocksMemory() { // the devices themselves wait for the host: see freeDevices
-		u.LockedMiB -= b.MemoryMiB
+		u.LockedMiB -= memory
 	}
 	if b.Dedicated {
 		u.Dedicated--

@@ -68,14 +68,13 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if len(i.Devices) == 0 {
 		return nil
 	}
-	free := freeDevicesOf(tx, b.Host)
+	free := firstThose(freeDevicesOf(tx, b.Host), func(d *model.Device) bool { return d.Pool().Account != "" })
+	free = nearDevices(tx, b, free)
 	for _, need := range i.Devices {
 		missing := need.Count
-		for _, own := range [...]bool{true, false} {
-			for _, d := range free {
-				if pool := d.Pool(); missing > 0 && pool.Serves(i.Account, need) && (pool.Account != "") == own {
-					b.Devices, missing = append(b.Devices, d.DeviceRef), missing-1
-				}
+		for _, d := range free {
+			if missing > 0 && d.Pool().Serves(i.Account, need) {
+				b.Devices, missing = append(b.Devices, d.DeviceRef), missing-1
 			}
 		}
 		if missing > 0 { // the scheduler counted them in this transaction
@@ -90,8 +89,8 @@ func holdDevices(tx *store.Tx, b *model.Boot, u *model.HostUsage) error {
 	if len(b.Devices) == 0 {
 		return nil
 	}
-	if b.LocksMemory() {
-		u.LockedMiB += b.MemoryMiB
+	if _, memory := b.Shared(); b.LocksMemory() {
+		u.LockedMiB += memory
 	}
 	u.Devices = slices.Clone(u.Devices)
 	for _, ref := range b.Devices {

@@ -107,6 +107,7 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 	return &model.Boot{
 		ID: model.BootID(i.ID, epoch), Instance: i.ID, Epoch: epoch, Host: assignment.Host,
 		VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Network: size.Network, Created: now, LastChange: now, Placement: assignment.Why,
+		Pinning: pinningOf(assignment),
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: assignment.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
 		Group: i.Placement.GroupID, Partition: assignment.Partition, Reservation: assignment.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",

@@ -31,6 +31,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	}
 	was := store.Hosts.Get(tx, old.Host)
 	request := shelter(tx, i, old, was)
+	request.Cores = coresOfGuest(old)
 	if was.Storage == "" {
 		request.DiskMiB = diskMiB(tx, id)
 	}

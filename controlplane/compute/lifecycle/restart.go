@@ -74,6 +74,7 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	assignment := scheduler.Assignment{Host: old.Host, Partition: old.Partition, Reservation: old.Reservation, Why: "restarted on the same host: " + r.Why}
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
+	b.Pinning = pinAgain(tx, &next, old)
 	if r.Count > 1 {
 		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
 	}

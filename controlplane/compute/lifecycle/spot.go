@@ -136,7 +136,7 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 // PlaceOverSpot places boots on demand that found too little room, as if no Spot guest ran. It takes the room that is free first.
 // Each of them then needs Reclaim.
 func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, request scheduler.Request) scheduler.Placement {
-	if !store.SpotRequests.Has(r, "region", region) {
+	if !store.SpotRequests.Has(r, "region", region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
 		return scheduler.Placement{}
 	}
 	free := scheduler.List(slices.Collect(View(r, region, policy).Hosts.All()))
@@ -164,7 +164,7 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 
 // Reclaim gives notice to as many Spot guests as an instance's new boot needs gone from its host, and has the boot wait for them.
 func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
-	if !store.SpotRequests.Has(tx, "region", i.Region) {
+	if !store.SpotRequests.Has(tx, "region", i.Region) || i.CPUClass == model.CPUDedicated {
 		return nil
 	}
 	b, z := *Boot(tx, i), new(Room)

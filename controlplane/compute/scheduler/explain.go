@@ -43,7 +43,7 @@ const (
 	noDisk      = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

@@ -13,6 +13,7 @@ func (e Explanation) NoFirmware() bool { return e.refusedFor(noFirmware) }
 
 // refusedFor reports whether a reason ruled out hosts, and no suitable host was merely full.
 func (e Explanation) refusedFor(reason string) bool {
-	full := e.Rejected[noCPUs] + e.Rejected[noMemory] + e.Rejected[noVCPUs] + e.Rejected[noDisk]
+	full := e.Rejected[noCPUs] + e.Rejected[noMemory] + e.Rejected[noVCPUs] + e.Rejected[noDisk] +
+		e.Rejected[noCores] + e.Rejected[noHugePages] + e.Rejected[noNodeDevices]
 	return e.Fit == 0 && full == 0 && e.Rejected[reason] > 0
 }

@@ -21,6 +21,7 @@ const (
 // zones. The same view and request always give the same answer.
 func Place(v View, r Request) (Placement, Explanation) {
 	p := &placer{Hosts: v.Hosts, Policy: v.Policy, r: &r, e: Explanation{Wanted: r.Min, Strategy: cmp.Or(v.Policy.Strategy, Spread)}}
+	p.dedicate()
 	if r.Group != nil {
 		p.group = r.Group.members()
 	}
@@ -52,6 +53,7 @@ type placer struct {
 	Policy
 	r       *Request
 	group   *members
+	hugeMiB int  // the memory of each boot of a request with Cores
 	indexed bool // hosts come by an index, which is not exact
 	e       Explanation
 }
@@ -264,6 +266,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noLAN
 	case p.lacksDevices(h):
 		return noDevices
+	case p.lacksNodes(h):
+		return noDedicated
 	case lacks(h.Features, p.r.Features):
 		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:
@@ -293,6 +297,8 @@ func (p *placer) unfit(h *Host) string {
 // short says what a host has too little of, empty if it has enough.
 func (p *placer) short(h *Host) string {
 	switch {
+	case p.r.Cores.Count > 0:
+		return p.shortOfCores(h)
 	// A guest cannot have more processors than its host: the ratio is for many guests,
 	// not for one wide one. One more would only wait for the others.
 	case p.r.VCPUs > max(h.VCPUs, 2):
@@ -343,6 +349,9 @@ func (p *placer) better(a, b *Host) int {
 	}
 	if first := p.reuses(a); first != p.reuses(b) {
 		return boolInt(!first) - boolInt(first)
+	}
+	if order := p.compareCores(a, b); order != 0 {
+		return order
 	}
 	if p.e.Strategy == Pack {
 		return cmp.Or(cmp.Compare(p.left(a), p.left(b)), cmp.Compare(a.ID, b.ID))

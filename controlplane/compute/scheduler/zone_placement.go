@@ -216,7 +216,11 @@ func (f *filling) take(h *inHand, partition int) {
 		h.used = true
 		f.fresh--
 	}
-	f.put(h.Host, Assignment{Host: h.ID, Partition: partition, Why: why}, true)
+	pin := f.pin(h.Host)
+	if pin != nil {
+		why = fmt.Sprintf("%s: dedicated CPUs %v of NUMA node %d; ", f.e.Strategy, pin.VCPUs, pin.Node)
+	}
+	f.put(h.Host, Assignment{Host: h.ID, Partition: partition, Pinning: pin, Why: why}, true)
 	heap.Push(f, h)
 }
 

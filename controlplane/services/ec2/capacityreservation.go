@@ -100,6 +100,9 @@ func futureEnd(c *action.Call, end *time.Time) (time.Time, error) {
 
 func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityReservationRequest) (*gen.CreateCapacityReservationResult, error) {
 	instanceType, err := a.instanceType(c, in.InstanceType)
+	if err == nil {
+		err = refuseDedicated(instanceType, "Capacity Reservations")
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -46,7 +46,7 @@ func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
-		len(l.devices) > 0 || !l.cpu.IsDefault() {
+		len(l.devices) > 0 || !l.cpu.IsDefault() || l.instanceType.Dedicated {
 		return ""
 	}
 	return f.ID
@@ -95,6 +95,9 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 		usual = fastLaunchTypeARM
 	}
 	t, err := a.instanceType(c, new(ptr.Or(run.InstanceType, usual)))
+	if err == nil {
+		err = refuseDedicated(t, "Fast launches")
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ func checkFeatures(c *action.Call, t *InstanceType, hibernation bool) error {
 	case (hibernation || t.Store.Disks > 0) && !c.Knows(4):
 		return store.ErrUpgrading
 	}
-	return nil
+	return checkCoresKnown(c, t)
 }
 
 // settledGuest reports whether an instance's guest runs, and is to keep its host and all of its devices.

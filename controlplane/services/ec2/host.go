@@ -93,6 +93,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		Account: c.Account, Zones: []string{zone}, Arch: instanceType.Arch, Accel: instanceType.Accel,
 		VCPUs: instanceType.VCPUs, MemoryMiB: instanceType.MemoryMiB, Min: n, Max: n, Tenancy: scheduler.Whole,
 		Devices: instanceType.deviceNeeds(),
+		Cores:   instanceType.dedicatedCores(),
 	})
 	if len(place.Assignments) == 0 {
 		if err := a.checkOfferedIn(c, instanceType.Name, instanceType.Arch, []string{zone}); err != nil {
@@ -261,8 +262,13 @@ func (a *API) toDedicatedHost(c *action.Call, d *model.DedicatedHost) *gen.Host 
 	out.HostProperties.Cores, out.HostProperties.TotalVCpus = new(int64(h.VCPUs)), new(int64(vcpus))
 	out.AvailableCapacity = &gen.AvailableCapacity{AvailableVCpus: new(int64(vcpus - h.UsedVCPUs)), AvailableInstanceCapacity: []*gen.InstanceCapacity{}}
 	for _, t := range a.deps.Types.including(c, []string{d.InstanceType}) {
-		if total := min(vcpus/t.VCPUs, mib/t.MemoryMiB); supports(d, t) && total > 0 {
-			left := max(0, min((vcpus-h.UsedVCPUs)/t.VCPUs, (mib-h.UsedMemoryMiB)/t.MemoryMiB))
+		total, left := min(vcpus/t.VCPUs, mib/t.MemoryMiB), max(0, min((vcpus-h.UsedVCPUs)/t.VCPUs, (mib-h.UsedMemoryMiB)/t.MemoryMiB))
+		if t.Dedicated && supports(d, t) {
+			row := store.Hosts.Get(c, d.Host)
+			total = scheduler.Fits(lifecycle.AllNodes(row), t.dedicatedCores(), t.MemoryMiB)
+			left = scheduler.Fits(lifecycle.FreeNodes(c, row), t.dedicatedCores(), t.MemoryMiB)
+		}
+		if supports(d, t) && total > 0 {
 			out.AvailableCapacity.AvailableInstanceCapacity = append(out.AvailableCapacity.AvailableInstanceCapacity,
 				&gen.InstanceCapacity{InstanceType: &t.Name, TotalCapacity: new(int64(total)), AvailableCapacity: new(int64(left))})
 		}

@@ -112,6 +112,12 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := a.devicesToStart(c, &next, instanceType); err != nil {
 		return err
 	}
+	if !i.HasSavedGuest() { // saved memory fits only the kind of pages that it was saved from
+		next.CPUClass = instanceType.cpuClass()
+	}
+	if err := checkCoresKnown(c, instanceType); err != nil {
+		return err
+	}
 	if err := a.spotAgain(c, &next, instanceType); err != nil {
 		return err
 	}
@@ -150,6 +156,9 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	request.Devices = i.Devices
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
 	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToWake(c, i)
+	if request.Cores = lifecycle.CoresOf(i); request.Cores.Count > 0 {
+		request.Slots = nil
+	}
 	place, why := a.placeNearVolumes(c, i, request)
 	elsewhere := slices.IndexFunc(request.Slots, func(s scheduler.Slot) bool { return s.Count > 0 })
 	switch {

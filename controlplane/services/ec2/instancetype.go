@@ -106,7 +106,7 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"network-info.bandwidth-weightings":            resource.NoValue[*InstanceType],
 	"network-info.efa-info.maximum-efa-interfaces": resource.NoValue[*InstanceType],
 	"nitro-tpm-info.supported-versions":            tpmVersions,
-	"processor-info.supported-features":            resource.NoValue[*InstanceType],
+	"processor-info.supported-features":            (*InstanceType).processorFeatures,
 }}
 
 // withStore is a field that only types with an instance store have.
@@ -213,7 +213,10 @@ func toType(t *InstanceType) *gen.InstanceTypeInfo {
 		SupportedUsageClasses:    usageClasses(t),
 		SupportedRootDeviceTypes: []string{"ebs"}, SupportedVirtualizationTypes: []string{"hvm"},
 		BareMetal: new(false), Hypervisor: new(hypervisorName(t)),
-		ProcessorInfo:            &gen.ProcessorInfo{SupportedArchitectures: []string{t.Arch}, SustainedClockSpeedInGhz: &t.ClockGHz, Manufacturer: &t.Manufacturer},
+		ProcessorInfo: &gen.ProcessorInfo{
+			SupportedArchitectures: []string{t.Arch}, SustainedClockSpeedInGhz: &t.ClockGHz, Manufacturer: &t.Manufacturer,
+			SupportedFeatures: t.processorFeatures(),
+		},
 		VCpuInfo:                 toVCPUs(t),
 		MemoryInfo:               &gen.MemoryInfo{SizeInMiB: new(int64(t.MemoryMiB))},
 		InstanceStorageSupported: new(t.Store.Disks > 0),

@@ -90,7 +90,7 @@ func withGPU(field typeField) typeField {
 
 // usageClasses leaves out Spot for a type with devices: see checkDeviceUse.
 func usageClasses(t *InstanceType) []string {
-	if len(t.Devices) > 0 {
+	if len(t.Devices) > 0 || t.Dedicated {
 		return []string{"on-demand"}
 	}
 	return []string{"on-demand", "spot"}

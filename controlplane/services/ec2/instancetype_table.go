@@ -27,6 +27,7 @@ type InstanceType struct {
 	ClockGHz     float64 `json:"clock_ghz"`
 	Manufacturer string  `json:"manufacturer"` // of the processor; if empty, Intel, or AWS for arm64
 	Burstable    bool    `json:"burstable"`
+	Dedicated    bool    `json:"dedicated"` // each instance has its own cores, and huge pages of their NUMA node
 	FreeTier     bool    `json:"free_tier"`
 	Previous     bool    `json:"previous_generation"`
 	Xen          bool    `json:"xen"`        // EC2 runs it on Xen, so it has no UEFI
@@ -139,6 +140,9 @@ func (t *TypeTable) Add(it InstanceType) error {
 	}
 	if err := it.checkDevices(); err != nil {
 		return fmt.Errorf("instance type %s: %w", it.Name, err)
+	}
+	if err := it.checkDedicated(); err != nil {
+		return err
 	}
 	if t.types == nil {
 		t.types = map[string]*InstanceType{}

@@ -316,6 +316,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if request.Devices = l.devices; len(l.devices) > 0 {
 		request.Features = append(request.Features, model.FeatureHostDevices)
 	}
+	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -347,7 +348,7 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 	if why.NoFirmware() {
 		return noFirmware(zones)
 	}
-	advice := ""
+	advice := noNodeAdvice(why)
 	if why.TooFewCPUs() { // this reveals nothing about other accounts' instances
 		advice = " The type has more vCPUs than any available host has CPUs. Choose a type with fewer vCPUs."
 	}
@@ -370,6 +371,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
+		CPUClass: l.instanceType.cpuClass(),
 	}
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey

@@ -81,6 +81,9 @@ func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 
 // spareRoom returns for how many Spot instances there is room, in those of some zones that have enough at the request's price.
 func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *InstanceType, zones []string, least int) (map[string]int, error) {
+	if err := refuseDedicated(instanceType, "Spot Instances"); err != nil {
+		return nil, err
+	}
 	out, lowest := map[string]int{}, math.Inf(1)
 	for _, zone := range zones {
 		price := a.spotPrice(c, zone, instanceType.size())

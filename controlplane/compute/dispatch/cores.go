@@ -1,0 +1,71 @@
+package dispatch
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// minHugePageKiB leaves out the 64 KiB pages of arm64, which gain little.
+const minHugePageKiB = 2048
+
+// topologyOf reads the NUMA nodes of a Hello. A host whose nodes make no sense gets no dedicated guests.
+func topologyOf(h *agentpb.Hello) (nodes []model.NUMANode, problem string) {
+	var seen cpuset.Set
+	for at, n := range h.Nodes {
+		cpus, err := cpuset.Parse(n.Cpus)
+		if err != nil || n.Id < 0 || at > 0 && n.Id <= h.Nodes[at-1].Id {
+			return nil, fmt.Sprintf("the host reported an invalid NUMA node %d", n.Id)
+		}
+		node := model.NUMANode{ID: int(n.Id), CPUs: cpus.String()}
+		for _, list := range n.Cores {
+			core, err := cpuset.Parse(list)
+			if err != nil || len(core) == 0 || core.Overlaps(seen) {
+				return nil, fmt.Sprintf("the host reported the invalid core %q", apierr.Clip(list))
+			}
+			node.Cores, seen = append(node.Cores, core.String()), seen.Union(core)
+		}
+		for _, p := range n.HugePages {
+			if p.SizeKib >= minHugePageKiB && p.Count > 0 {
+				node.HugePages = append(node.HugePages, model.HugePages{SizeKiB: int(p.SizeKib), Count: int(p.Count)})
+			}
+		}
+		nodes = append(nodes, node)
+	}
+	return nodes, strings.ToValidUTF8(h.CoresProblem[:min(len(h.CoresProblem), 1024)], "")
+}
+
+func toPinning(p model.Pinning) *agentpb.Pinning {
+	if !p.IsSet() {
+		return nil
+	}
+	return &agentpb.Pinning{Node: int32(p.Node), Vcpus: convertCPUs[int32](p.VCPUs), Idle: convertCPUs[int32](p.Idle), PageKib: int64(p.PageKiB)}
+}
+
+func fromPinning(p *agentpb.Pinning) model.Pinning {
+	return model.Pinning{
+		Node: int(p.GetNode()), VCPUs: convertCPUs[int](p.GetVcpus()), Idle: convertCPUs[int](p.GetIdle()), PageKiB: int(p.GetPageKib()),
+	}
+}
+
+func convertCPUs[To, From int | int32](cpus []From) (out []To) {
+	for _, cpu := range cpus {
+		out = append(out, To(cpu))
+	}
+	return out
+}
+
+// cpuClassOf returns the class of an adopted guest.
+func cpuClassOf(b *agentpb.Boot) model.CPUClass {
+	switch {
+	case b.Pinning != nil:
+		return model.CPUDedicated
+	case b.Burstable:
+		return model.CPUBurstable
+	}
+	return model.CPUShared
+}

@@ -1,0 +1,162 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/cpuset"
+)
+
+// Nothing counts dedicated cores or huge pages. What is free follows from the host's nodes and from the boots and stray
+// guests on it, so it cannot drift, and it stays right when the host registers with another setting.
+
+// CoresOf returns the dedicated cores that an instance's next boot needs. It is zero for other instances.
+func CoresOf(i *model.Instance) scheduler.Cores {
+	switch {
+	case i.CPUClass != model.CPUDedicated:
+		return scheduler.Cores{}
+	case i.HasSavedGuest():
+		return scheduler.Cores{Count: i.Saved.Hardware.Cores, Threads: i.Saved.Hardware.Threads}
+	}
+	return scheduler.Cores{Count: i.CPU.Cores, Threads: i.CPU.Threads}
+}
+
+// coresOfGuest returns the dedicated cores that a running guest needs on another host.
+func coresOfGuest(b *model.Boot) scheduler.Cores {
+	if !b.Pinning.IsSet() {
+		return scheduler.Cores{}
+	}
+	return scheduler.Cores{Count: b.Hardware.Cores, Threads: b.Hardware.Threads}
+}
+
+// AllNodes returns what a host has set aside for dedicated guests, used or not. It is nil if the host has no dedicated cores.
+func AllNodes(h *model.Host) (nodes []scheduler.Node) {
+	if !slices.Contains(h.Features, model.FeatureDedicatedCores) {
+		return nil
+	}
+	for _, n := range h.Nodes {
+		node := scheduler.Node{ID: n.ID}
+		for _, list := range n.Cores {
+			core, _ := cpuset.Parse(list) // checked when the host registered
+			node.Cores = append(node.Cores, core)
+		}
+		for _, p := range n.HugePages {
+			node.Pools = append(node.Pools, scheduler.Pool{PageKiB: p.SizeKiB, FreeMiB: p.MiB()})
+		}
+		slices.SortFunc(node.Pools, func(a, b scheduler.Pool) int { return cmp.Compare(b.PageKiB, a.PageKiB) })
+		nodes = append(nodes, node)
+	}
+	return nodes
+}
+
+// FreeNodes is AllNodes without what the host's guests hold.
+func FreeNodes(r store.Reader, h *model.Host) []scheduler.Node {
+	nodes := AllNodes(h)
+	if nodes == nil {
+		return nil
+	}
+	for _, g := range DedicatedGuests(r, h.ID) {
+		nodes = scheduler.Without(nodes, scheduler.Pinning(g.Pinning), g.MemoryMiB)
+	}
+	return nodes
+}
+
+// DedicatedGuest is a guest that holds cores and huge pages of a host.
+type DedicatedGuest struct {
+	Instance  string
+	MemoryMiB int
+	model.Pinning
+}
+
+// DedicatedGuests returns those of a host, including guests that are migrating to it and stray guests.
+func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
+	for b := range store.Boots.By(r, "host", host) {
+		if b.Phase < model.PhaseEnded && b.Pinning.IsSet() {
+			guests = append(guests, DedicatedGuest{b.Instance, b.MemoryMiB, b.Pinning})
+		}
+	}
+	for s := range store.Strays.By(r, "host", host) {
+		if s.Holds() && s.Pinning.IsSet() {
+			guests = append(guests, DedicatedGuest{s.Instance, s.MemoryMiB, s.Pinning})
+		}
+	}
+	return guests
+}
+
+// Nodes implements scheduler.NodeSource.
+func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
+	h := store.Hosts.Get(s.r, id)
+	if h == nil {
+		return nil
+	}
+	nodes := FreeNodes(s.r, h)
+	if nodes == nil || len(r.Devices) == 0 {
+		return nodes
+	}
+	nodes = append(nodes, scheduler.Node{ID: scheduler.AnyNode})
+	free, nodeOf := freeDevicesOf(s.r, id), deviceNodes(s.r, id)
+	for at, n := range nodes {
+		nodes[at].Devices = map[string]int{}
+		for _, d := range free {
+			serves := func(need model.DeviceNeed) bool { return d.Pool().Serves(r.Account, need) }
+			if nodeOf[d.Name] == n.ID && slices.ContainsFunc(r.Devices, serves) {
+				nodes[at].Devices[d.Class]++
+			}
+		}
+	}
+	return nodes
+}
+
+// deviceNodes returns the NUMA nodes of a host's devices by name. It is scheduler.AnyNode where the host does not know.
+func deviceNodes(r store.Reader, host string) map[string]int {
+	nodes := map[string]int{}
+	for _, f := range FoundOn(r, host) {
+		nodes[f.Name] = max(f.NUMANode, scheduler.AnyNode)
+	}
+	return nodes
+}
+
+// nearDevices returns the devices that a boot may take, in the order in which the scheduler counted them. A dedicated guest
+// takes those of its node, and then those without a node.
+func nearDevices(r store.Reader, b *model.Boot, free []*model.Device) []*model.Device {
+	if !b.Pinning.IsSet() {
+		return free
+	}
+	nodeOf := deviceNodes(r, b.Host)
+	local := func(d *model.Device) bool { return nodeOf[d.Name] == b.Pinning.Node }
+	return firstThose(slices.DeleteFunc(free, func(d *model.Device) bool { return !local(d) && nodeOf[d.Name] != scheduler.AnyNode }), local)
+}
+
+// firstThose returns a copy of a list with the matching devices first, and otherwise in the same order.
+func firstThose(all []*model.Device, match func(*model.Device) bool) []*model.Device {
+	matching := slices.DeleteFunc(slices.Clone(all), func(d *model.Device) bool { return !match(d) })
+	return append(matching, slices.DeleteFunc(slices.Clone(all), match)...)
+}
+
+func pinningOf(a scheduler.Assignment) model.Pinning {
+	if a.Pinning == nil {
+		return model.Pinning{}
+	}
+	return model.Pinning(*a.Pinning)
+}
+
+// pinAgain returns the cores for the restart of a boot that has just ended. They are chosen again, because the host may
+// have come back with another setting or topology. If it has none to give, the boot keeps the old cores: the host refuses
+// them if they are no longer dedicated, and the next attempt chooses again.
+func pinAgain(r store.Reader, i *model.Instance, old *model.Boot) model.Pinning {
+	h := store.Hosts.Get(r, old.Host)
+	if h == nil || !old.Pinning.IsSet() {
+		return old.Pinning
+	}
+	nodes := FreeNodes(r, h)
+	if len(old.Devices) > 0 { // the restart keeps the devices, and so their node
+		nodes = slices.DeleteFunc(nodes, func(n scheduler.Node) bool { return n.ID != old.Pinning.Node })
+	}
+	if pin := scheduler.Pin(nodes, CoresOf(i), old.MemoryMiB); pin != nil {
+		return model.Pinning(*pin)
+	}
+	return old.Pinning
+}
