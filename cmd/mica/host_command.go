@@ -57,12 +57,15 @@ func listHosts(cmd *cobra.Command, c *adminClient, _ []string) error {
 	t := newTable(cmd)
 	t.AppendHeader(table.Row{"host", "name", "zone", "rack", "state", "arch", "runs by", "vcpus", "memory", "disk", "guests"})
 	for _, h := range all {
-		t.AppendRow(table.Row{h.ID, h.Name, h.Zone, h.Rack, h.State(), h.Arch, h.Hypervisor + "/" + h.Accel, fmt.Sprintf("%d used on %d cpus", h.UsedVCPUs, h.VCPUs), memoryOf(&h), diskOf(&h), h.Guests})
+		t.AppendRow(table.Row{h.ID, h.Name, h.Zone, h.Rack, h.State(), h.Arch, h.Hypervisor + "/" + h.Accel, fmt.Sprintf("%d used on %d cpus", h.UsedVCPUs, h.VCPUs) + dedicatedCoresOf(&h), memoryOf(&h), diskOf(&h), h.Guests})
 	}
 	t.Render()
 	for _, h := range all {
 		if h.Trouble != "" {
 			fmt.Fprintf(cmd.OutOrStdout(), "%s %s: %s\n", h.ID, h.Name, h.Trouble)
+		}
+		if h.CoresProblem != "" {
+			fmt.Fprintf(cmd.OutOrStdout(), "%s %s: --dedicated-cpus: %s\n", h.ID, h.Name, h.CoresProblem)
 		}
 	}
 	return listStrays(cmd, c)
@@ -107,6 +110,7 @@ func showHost(cmd *cobra.Command, c *adminClient, args []string) error {
 	fmt.Fprintf(w, "  hypervisor  %s/%s on %s\n", h.Hypervisor, h.Accel, h.Arch)
 	fmt.Fprintf(w, "  vcpus       %d used on %d CPUs%s\n", h.UsedVCPUs, h.VCPUs, ownRatio(h.VCPURatio, "up to %d per CPU"))
 	fmt.Fprintf(w, "  memory      %s%s\n", memoryOf(&h.HostView), ownRatio(h.MemoryPercent, "up to %d%% can be allocated"))
+	showNodes(w, &h.HostView)
 	if h.DiskMiB > 0 {
 		fmt.Fprintf(w, "  disk        %s\n", diskOf(&h.HostView))
 	}

@@ -35,11 +35,12 @@ type HostView struct {
 	UsedMemoryMiB     int
 	ReservedMemoryMiB int
 	Guests            int
-	DedicatedHost     string // h-...
-	Owner             string // of the dedicated instances on it, or of the Dedicated Host
-	Trouble           string // why boots are not placed there, or one at a time
-	Waits             string // which word of the host's waits for the operator
-	Program           string `json:",omitempty"` // the version of its agent, while that is connected
+	NUMA              []NodeView `json:",omitempty"`
+	DedicatedHost     string     // h-...
+	Owner             string     // of the dedicated instances on it, or of the Dedicated Host
+	Trouble           string     // why boots are not placed there, or one at a time
+	Waits             string     // which word of the host's waits for the operator
+	Program           string     `json:",omitempty"` // the version of its agent, while that is connected
 }
 
 // State is a word on whether the host takes instances.
@@ -70,7 +71,7 @@ type HostDetail struct {
 }
 
 func hostView(r store.Reader, h *model.Host) HostView {
-	row := HostView{Host: *h, Trouble: lifecycle.Trouble(h), Waits: lifecycle.Waits(h)}
+	row := HostView{Host: *h, Trouble: lifecycle.Trouble(h), Waits: lifecycle.Waits(h), NUMA: nodeViews(r, h)}
 	if u := store.HostUsage.Get(r, h.ID); u != nil {
 		row.UsedVCPUs, row.UsedMemoryMiB, row.Guests, row.ReservedMemoryMiB = u.VCPUs, u.MemoryMiB, u.Boots, u.ReservedMemoryMiB
 		row.DedicatedHost, row.Owner = u.Allocation, u.AllocatedTo+u.Owner

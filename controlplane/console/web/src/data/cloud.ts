@@ -56,6 +56,18 @@ export interface Host {
   readonly FreeMiB: number;
   readonly Guests: number;
   readonly Program?: string;
+  readonly NUMA?: readonly NUMANode[];
+  readonly CoresProblem?: string;
+}
+
+export interface NUMANode {
+  readonly ID: number;
+  readonly DedicatedCPUs: string;
+  readonly Cores: number;
+  readonly UsedCores: number;
+  readonly HugeMiB: number;
+  readonly UsedHugeMiB: number;
+  readonly Guests?: readonly { readonly Instance: string; readonly CPUs: string }[];
 }
 
 /** A stop that nobody asked for has a reason of the server's. */

@@ -11,6 +11,8 @@ export interface Size {
   readonly uefi: boolean;
   /** The type has instance store disks. */
   readonly store: boolean;
+  /** Each instance has its own cores and huge pages. */
+  readonly dedicated?: boolean;
 }
 
 /** What an image or an instance requires of a type. */
@@ -25,12 +27,13 @@ export async function listSizes(region: string, params: Params = {}): Promise<Si
     memory: Number(t.text("memoryInfo", "sizeInMiB")),
     uefi: t.list("supportedBootModes").some((mode) => mode.text() === "uefi"),
     store: t.text("instanceStorageSupported") === "true",
+    dedicated: t.list("processorInfo", "supportedFeatures").some((feature) => feature.text() === "dedicated-cores"),
   })).sort((a, b) => a.memory - b.memory || a.vcpus - b.vcpus);
 }
 
 export const suitable = (sizes: readonly Size[], needs: Needs): Size[] => sizes.filter((s) => s.arch === needs.arch && (s.uefi || !needs.uefi));
 
-export const sizeLabel = (s: Size): string => `${s.name}: ${w.size(s.vcpus, s.memory)}`;
+export const sizeLabel = (s: Size): string => `${s.name}: ${w.size(s.vcpus, s.memory)}${s.dedicated === true ? w.dedicated : ""}`;
 
 /** Writes MiB as the memory field takes them. */
 export const memoryText = (mib: number): string => (mib % 256 === 0 ? String(mib / 1024) : `${mib}M`);

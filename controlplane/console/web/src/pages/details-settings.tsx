@@ -36,7 +36,7 @@ export function SizeSetting({ i }: { i: Instance }): VNode {
     <>
       <dt>{words.details.type}</dt>
       <dd class="setting">
-        {i.type}{size !== undefined && <span class="quiet">{sizeWords.size(size.vcpus, size.memory)}</span>}
+        {i.type}{size !== undefined && <span class="quiet">{sizeWords.size(size.vcpus, size.memory)}{size.dedicated === true && sizeWords.dedicated}</span>}
         <Change i={i} label={w.size.open} form={() => sizeForm(i)} />
       </dd>
     </>

@@ -12,7 +12,8 @@ import { Command, Dialog, Meter, Wrong, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
-import { hostWords } from "../words/hosts.ts";
+import { coreWords, hostWords } from "../words/hosts.ts";
+import { DedicatedCores } from "./host-cores.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
 import { FoldedLog } from "./log.tsx";
 import { Servers } from "./servers.tsx";
@@ -31,6 +32,7 @@ export function Hosts(): VNode {
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><Wrong of={c.operatorFailure} /></div>}
+      <DedicatedCores hosts={c.hosts} />
       {graphed !== undefined && <HostGraphs host={graphed} all={c.hosts} />}
       {cluster !== "alone" && <Servers of={cluster} />}
       <FoldedLog />
@@ -96,6 +98,7 @@ function Line({ h }: { h: Host }): VNode {
       <td class="tall">
         {state(h)}
         {h.Trouble !== "" && <p class="why">{h.Trouble}</p>}
+        {h.CoresProblem !== undefined && h.CoresProblem !== "" && <p class="why">{coreWords.problem(h.CoresProblem)}</p>}
         {stopped > 0 && <p class="why">{hostWords.stoppedByDrain(stopped)}</p>}
         {stopped > 0 && !h.Cordoned && <button class="btn small" onClick={() => openForm(startDrainedForm(h))}>{words.actions.start}…</button>}
         <Wrong of={wrong} />

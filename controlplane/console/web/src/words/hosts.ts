@@ -16,3 +16,16 @@ export const hostWords = {
   noMetrics: "No metrics yet. The first ones take about 30 seconds. " +
     "A host reports none if it is simulated, runs an older version of Mica, or has --guest-metrics=false.",
 };
+
+export const coreWords = {
+  title: "Dedicated cores",
+  node: "NUMA node",
+  cpus: "CPUs",
+  cores: "Cores in use",
+  hugePages: "Huge pages in use",
+  instances: "Instances",
+  nodeOf: (host: string, node: number) => `${host}, node ${node}`,
+  used: (used: number, of: number) => `${count(used)} of ${count(of)}`,
+  pinned: (instance: string, cpus: string) => `${instance} on CPUs ${cpus}`,
+  problem: (detail: string) => `--dedicated-cpus: ${detail}.`,
+};

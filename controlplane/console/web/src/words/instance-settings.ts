@@ -5,6 +5,7 @@ const memory = (mib: number): string => (mib >= 1024 && mib % 256 === 0 ? `${cou
 const sentence = (text: string): string => text.replace(/^./, (c) => c.toUpperCase()).replace(/\.?$/, ".");
 
 export const sizeWords = {
+  dedicated: ", dedicated cores",
   vcpus: "vCPUs",
   memory: "Memory (GiB)",
   memoryHelp: "Such as 6, 1.5 or 512M",
