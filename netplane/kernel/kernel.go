@@ -67,6 +67,7 @@ type Kernel struct {
 	host        *os.File // the caller's network namespace, during Apply
 
 	nats map[string]bool // by interface: NAT gateways that were put in force as a whole
+	lan  lanState
 
 	redirects map[string]string // by namespace and index of a port, what it was seen to be led through
 	unshaped  bool              // it was said that this kernel cannot bound rates

@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os/exec"
 	"slices"
@@ -16,7 +17,7 @@ func (k *Kernel) Cleanup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := k.Apply(ctx, empty); err != nil {
+	if err := errors.Join(k.removeLANs(ctx), k.Apply(ctx, empty)); err != nil {
 		return err
 	}
 	k.mu.Lock()
@@ -37,18 +38,24 @@ type Object struct {
 func (k *Kernel) Observe(ctx context.Context, vpcID, eniID string) ([]Object, error) {
 	k.mu.Lock()
 	k.addUp()
-	d := k.desired
+	d, lans := k.desired, k.lan.applied
 	k.mu.Unlock()
+	if p, local := lans.Port(plan.TapName(k.cfg.Prefix, eniID)); local {
+		return observe(ctx, lans.Objects(p)), nil
+	}
 	i := slices.IndexFunc(d.Namespaces, func(n plan.Namespace) bool { return n.VPCID == vpcID })
 	if i < 0 {
 		return nil, fmt.Errorf("%s: %w", vpcID, ErrNotPlanned)
 	}
-	objects := d.Objects(d.Namespaces[i], eniID)
+	return observe(ctx, d.Objects(d.Namespaces[i], eniID)), nil
+}
+
+func observe(ctx context.Context, objects []plan.Object) []Object {
 	out := make([]Object, 0, len(objects))
 	for _, o := range objects {
 		cmd := exec.CommandContext(ctx, o.Check[0], o.Check[1:]...)
 		text, err := cmd.Output()
 		out = append(out, Object{Kind: o.Kind, Name: o.Name, Command: o.Command(), Present: err == nil && (!o.NeedsOutput || len(text) > 0)})
 	}
-	return out, nil
+	return out
 }

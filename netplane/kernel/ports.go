@@ -320,7 +320,7 @@ func (k *Kernel) DeleteTap(ctx context.Context, name string) error {
 	return k.deleteTap(name, false)
 }
 
-// deleteTap looks in the host's namespace and in those of all VPCs.
+// deleteTap looks in the host's namespace, in those of all VPCs, and in that of the LANs.
 func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 	del := func(where string) func() error {
 		return func() error {
@@ -342,7 +342,7 @@ func (k *Kernel) deleteTap(name string, onlyIdle bool) error {
 		return err
 	}
 	errs := []error{del("")()}
-	for _, ns := range names {
+	for _, ns := range append(names, plan.LANNamespaceName(k.cfg.Prefix)) {
 		if netns.Exists(ns) {
 			errs = append(errs, netns.In(ns, del(ns)))
 		}
@@ -416,10 +416,14 @@ func makeTap(name string, flags uint16) error {
 
 // MoveTap brings a tap that QEMU opened into the namespace of its VPC, protects its
 // bridge port and then brings it up. A tap that is there already is only checked.
+// The tap of a local network interface goes into the LAN namespace instead.
 func (k *Kernel) MoveTap(ctx context.Context, name, vpcID string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.steps = nil
+	if p, local := k.lan.applied.Port(name); local {
+		return k.moveLANTap(p)
+	}
 	n, ok := k.applied[vpcID]
 	i := slices.IndexFunc(n.Ports, func(p plan.Port) bool { return p.Name == name })
 	if !ok || i < 0 {

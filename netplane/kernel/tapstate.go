@@ -18,10 +18,10 @@ type TapState int
 const (
 	TapAbsent   TapState = iota
 	TapInHost            // in the host's namespace, as CreateTap leaves it
-	TapAttached          // in its VPC's namespace, as MoveTap leaves it
+	TapAttached          // in its VPC's namespace or the LAN namespace, as MoveTap leaves it
 )
 
-// TapState says where a tap is, with a look at that one link in two namespaces.
+// TapState says where a tap is, with a look at that one link in the namespaces where it can be.
 func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, error) {
 	there := func() (bool, error) {
 		_, err := netlink.LinkByName(name)
@@ -34,15 +34,16 @@ func (k *Kernel) TapState(_ context.Context, name, vpcID string) (TapState, erro
 	if ok || err != nil {
 		return TapInHost, err
 	}
-	namespace := plan.NamespaceName(k.cfg.Prefix, vpcID)
-	if !netns.Exists(namespace) {
-		return TapAbsent, nil
-	}
-	if err := netns.In(namespace, func() (err error) { ok, err = there(); return err }); err != nil {
-		return TapAbsent, fmt.Errorf("tap %s: %w", name, err)
-	}
-	if ok {
-		return TapAttached, nil
+	for _, namespace := range []string{plan.NamespaceName(k.cfg.Prefix, vpcID), plan.LANNamespaceName(k.cfg.Prefix)} {
+		if !netns.Exists(namespace) {
+			continue
+		}
+		if err := netns.In(namespace, func() (err error) { ok, err = there(); return err }); err != nil {
+			return TapAbsent, fmt.Errorf("tap %s: %w", name, err)
+		}
+		if ok {
+			return TapAttached, nil
+		}
 	}
 	return TapAbsent, nil
 }
@@ -52,7 +53,11 @@ type Traffic struct{ BytesIn, BytesOut, PacketsIn, PacketsOut uint64 }
 
 // Traffic returns the counters of an interface's tap.
 func (k *Kernel) Traffic(vpcID, eniID string) (out Traffic, err error) {
-	err = k.InNamespace(vpcID, func() error {
+	namespace := plan.NamespaceName(k.cfg.Prefix, vpcID)
+	if !hasLink(namespace, plan.TapName(k.cfg.Prefix, eniID)) {
+		namespace = plan.LANNamespaceName(k.cfg.Prefix)
+	}
+	err = netns.In(namespace, func() error {
 		link, err := netlink.LinkByName(plan.TapName(k.cfg.Prefix, eniID))
 		if err == nil && link.Attrs().Statistics != nil {
 			s := link.Attrs().Statistics // what the tap sends, the guest receives

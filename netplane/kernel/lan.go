@@ -1,0 +1,399 @@
+package kernel
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/coreos/go-iptables/iptables"
+	"github.com/vishvananda/netlink"
+	"github.com/vishvananda/netlink/nl"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// lanState is what is known of the local network interfaces without asking the kernel.
+type lanState struct {
+	applied  plan.LANNamespace // its filters are in force
+	noAccept bool              // the host's FORWARD chains are known to have no rules for veths
+}
+
+// lanLinks are the devices that Mica creates in the LAN namespace, except taps.
+var lanLinks = regexp.MustCompile(`^((br|mv|ve)-[0-9a-f]{11}|vl[0-9a-f]+\.[0-9]+)$`)
+
+// lanPortFlags make a bridge with two ports pass every frame from one port to the other.
+var lanPortFlags = []nlmsg.PortFlag{{Attr: nl.IFLA_BRPORT_LEARNING, On: 0}}
+
+// ApplyLANs makes these the host's local network interfaces. An interface that fails does not affect the others. On a host
+// that has none, it costs one system call.
+func (k *Kernel) ApplyLANs(ctx context.Context, interfaces []plan.LANInterface) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	name := plan.LANNamespaceName(k.cfg.Prefix)
+	exists := netns.Exists(name)
+	if !exists {
+		k.lan.applied = plan.LANNamespace{}
+		delete(k.tables, name)
+		if len(interfaces) == 0 {
+			return nil
+		}
+		if err := k.do("create namespace "+name, func() error { return netns.Create(name) }); err != nil {
+			return err
+		}
+	}
+	links, err := HostLinks()
+	if err != nil {
+		return err
+	}
+	n := plan.BuildLANs(k.cfg.Prefix, interfaces, links)
+	var taps int
+	err = netns.In(name, func() (err error) {
+		// Uplinks are removed before the filters change, so no guest has a macvlan and the rules for a veth.
+		if taps, err = k.removeLANLinks(n); err != nil {
+			return err
+		}
+		if err := k.applySysctls(n.Sysctls, name); err != nil {
+			return err
+		}
+		_, err = k.applyTables(ctx, name, nil, n.Bridge)
+		return err
+	})
+	if err != nil {
+		k.lan.applied = plan.LANNamespace{}
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	k.lan.applied = n
+	errs := []error{k.applyLANAccept(ctx, n.Accept != nil)}
+	for _, v := range n.VLANs {
+		errs = append(errs, k.applyVLAN(v, name))
+	}
+	for _, p := range n.Ports {
+		if err := errors.Join(k.createUplink(p, name), netns.In(name, func() error { return k.applyLANPort(p, name) })); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", p.ENI, err))
+		}
+	}
+	if err := errors.Join(errs...); err != nil || len(n.Ports)+taps > 0 {
+		return err
+	}
+	return k.removeNamespace(name)
+}
+
+// removeLANs is ApplyLANs without interfaces, but also deletes the taps that guests still have open.
+func (k *Kernel) removeLANs(ctx context.Context) error {
+	if err := k.ApplyLANs(ctx, nil); err != nil {
+		return err
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if name := plan.LANNamespaceName(k.cfg.Prefix); netns.Exists(name) {
+		return k.removeNamespace(name)
+	}
+	return nil
+}
+
+// removeLANLinks removes the devices that the plan lacks or wants different, and returns the number of taps that remain.
+// It runs in the namespace.
+func (k *Kernel) removeLANLinks(n plan.LANNamespace) (taps int, err error) {
+	links, err := nlmsg.Retry(netlink.LinkList)
+	if err != nil {
+		return 0, err
+	}
+	for _, link := range links {
+		name := link.Attrs().Name
+		if !lanLinks.MatchString(name) && !k.isTapName(name) {
+			continue
+		}
+		if !wantedLANLink(n, link, links) {
+			// Deleting a VLAN device also deletes its macvlans.
+			if err := k.removeLink(link, n.Name); err != nil && !errors.Is(err, unix.ENODEV) {
+				return 0, err
+			}
+		}
+		if k.isTapName(name) {
+			if _, err := netlink.LinkByName(name); err == nil {
+				taps++
+			}
+		}
+	}
+	return taps, nil
+}
+
+// wantedLANLink reports whether a device of the LAN namespace is one of the plan. A macvlan must also have the right parent.
+func wantedLANLink(n plan.LANNamespace, link netlink.Link, all []netlink.Link) bool {
+	a := link.Attrs()
+	if slices.ContainsFunc(n.VLANs, func(v plan.VLANLink) bool { return v.Name == a.Name }) {
+		return true // its name has the parent and the ID
+	}
+	return slices.ContainsFunc(n.Ports, func(p plan.LANPort) bool {
+		switch {
+		case a.Name != p.Uplink.Name:
+			return a.Name == p.Tap || a.Name == p.Bridge.Name
+		case p.Uplink.Kind == plan.KindVeth:
+			return true // createUplink moves its peer to the right bridge
+		case p.VLAN == "":
+			return a.NetNsID >= 0 && a.ParentIndex == lowestDevice(p.Device) && bytes.Equal(a.HardwareAddr, p.MAC)
+		}
+		isParent := func(l netlink.Link) bool { return l.Attrs().Name == p.VLAN && l.Attrs().Index == a.ParentIndex }
+		return a.NetNsID < 0 && slices.ContainsFunc(all, isParent) && bytes.Equal(a.HardwareAddr, p.MAC)
+	})
+}
+
+// lowestDevice returns the index that the kernel reports as the parent of a macvlan on a device. It puts a macvlan of a
+// macvlan on the device below both.
+func lowestDevice(device plan.HostLink) int {
+	if device.Kind != plan.KindMacvlan {
+		return device.Index
+	}
+	return device.Lower
+}
+
+// hasLink reports whether a namespace has a device.
+func hasLink(namespace, name string) bool {
+	return netns.In(namespace, func() error { _, err := netlink.LinkByName(name); return err }) == nil
+}
+
+// createIn creates a device in a namespace. Its parent or its peer is in the calling thread's namespace.
+func (k *Kernel) createIn(namespace, name string, link func(netlink.NsFd) netlink.Link) error {
+	ns, err := netns.Open(namespace)
+	if err != nil {
+		return err
+	}
+	defer ns.Close()
+	return k.do("create link "+name+in(namespace), func() error { return netlink.LinkAdd(link(netlink.NsFd(ns.Fd()))) })
+}
+
+// applyVLAN creates a VLAN device and brings it up. It runs in the host's namespace.
+func (k *Kernel) applyVLAN(v plan.VLANLink, namespace string) error {
+	if !hasLink(namespace, v.Name) {
+		err := k.createIn(namespace, v.Name, func(ns netlink.NsFd) netlink.Link {
+			return &netlink.Vlan{LinkAttrs: netlink.LinkAttrs{Name: v.Name, ParentIndex: v.Parent.Index, Namespace: ns, TxQLen: -1}, VlanId: v.ID}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if !v.Parent.Up {
+		return nil // the kernel refuses to bring it up before its parent
+	}
+	return netns.In(namespace, func() error {
+		link, err := netlink.LinkByName(v.Name)
+		if err != nil {
+			return err
+		}
+		return k.applyLink(link, nil, v.Parent.MTU, namespace)
+	})
+}
+
+// createUplink creates a port's uplink if it is missing. It runs in the host's namespace.
+func (k *Kernel) createUplink(p plan.LANPort, namespace string) error {
+	u := p.Uplink
+	macvlan := func(parent int, ns any) netlink.Link {
+		attrs := netlink.LinkAttrs{Name: u.Name, HardwareAddr: u.MAC, ParentIndex: parent, Namespace: ns, TxQLen: -1}
+		return &netlink.Macvlan{LinkAttrs: attrs, Mode: netlink.MACVLAN_MODE_BRIDGE}
+	}
+	switch {
+	case u.Kind == plan.KindVeth:
+		return k.applyLANVeth(p, namespace)
+	case u.Name == "" || hasLink(namespace, u.Name):
+		return nil
+	case p.VLAN == "":
+		return k.createIn(namespace, u.Name, func(ns netlink.NsFd) netlink.Link { return macvlan(p.Device.Index, ns) })
+	}
+	return netns.In(namespace, func() error {
+		vlan, err := netlink.LinkByName(p.VLAN)
+		if err != nil {
+			return fmt.Errorf("link %s: %w", p.VLAN, err)
+		}
+		return k.do("create link "+u.Name+in(namespace), func() error { return netlink.LinkAdd(macvlan(vlan.Attrs().Index, nil)) })
+	})
+}
+
+// applyLANVeth creates a port's veth and puts its peer into the owner's bridge. It runs in the host's namespace.
+func (k *Kernel) applyLANVeth(p plan.LANPort, namespace string) error {
+	u := p.Uplink
+	if !hasLink(namespace, u.Name) {
+		if stale, err := netlink.LinkByName(u.Peer); err == nil { // its other end is in a namespace that lost its name
+			if err := k.do("delete link "+u.Peer, func() error { return netlink.LinkDel(stale) }); err != nil {
+				return err
+			}
+		}
+		pair := plan.Link{Name: u.Peer, MAC: u.PeerMAC, MTU: u.MTU, Peer: u.Name}
+		if err := k.do("create link "+u.Peer, func() error { return createVeth(pair, namespace) }); err != nil {
+			return err
+		}
+	}
+	peer, err := netlink.LinkByName(u.Peer)
+	if err != nil {
+		return fmt.Errorf("link %s: %w", u.Peer, err)
+	}
+	if err := k.applySysctls([]plan.Sysctl{{Path: "net/ipv6/conf/" + u.Peer + "/disable_ipv6", Value: "1", Optional: true}}, ""); err != nil {
+		return err
+	}
+	if peer.Attrs().MasterIndex != p.Device.Index {
+		err := k.do(fmt.Sprintf("put %s into %s", u.Peer, p.Device.Name), func() error { return netlink.LinkSetMasterByIndex(peer, p.Device.Index) })
+		if err != nil {
+			return err
+		}
+	}
+	return k.applyLink(peer, nil, u.MTU, "")
+}
+
+// applyLANPort creates a port's bridge, and puts the uplink and the tap into it if they exist. It runs in the namespace.
+func (k *Kernel) applyLANPort(p plan.LANPort, namespace string) error {
+	bridge, err := k.applyLANBridge(p, namespace)
+	if err != nil {
+		return err
+	}
+	var uplinkErr error
+	if uplink, err := netlink.LinkByName(p.Uplink.Name); p.Uplink.Name != "" && err == nil {
+		uplinkErr = k.joinLANBridge(uplink, bridge, p, namespace)
+	}
+	if tap, err := netlink.LinkByName(p.Tap); err == nil { // otherwise MoveTap will bring it
+		return errors.Join(uplinkErr, k.joinLANBridge(tap, bridge, p, namespace))
+	}
+	return uplinkErr
+}
+
+func (k *Kernel) applyLANBridge(p plan.LANPort, namespace string) (netlink.Link, error) {
+	bridge, err := netlink.LinkByName(p.Bridge.Name)
+	if _, missing := errors.AsType[netlink.LinkNotFoundError](err); missing {
+		if err := k.do("create link "+p.Bridge.Name+in(namespace), func() error { return createBridge(p.Bridge) }); err != nil {
+			return nil, err
+		}
+		bridge, err = netlink.LinkByName(p.Bridge.Name)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return bridge, k.applyLink(bridge, p.Bridge.MAC, p.Bridge.MTU, namespace)
+}
+
+// joinLANBridge makes a port's tap or uplink a port of its bridge, and brings it up.
+func (k *Kernel) joinLANBridge(link, bridge netlink.Link, p plan.LANPort, namespace string) error {
+	a := link.Attrs()
+	if a.MasterIndex != bridge.Attrs().Index {
+		err := k.do(fmt.Sprintf("put %s into %s%s", a.Name, p.Bridge.Name, in(namespace)), func() error { return netlink.LinkSetMaster(link, bridge) })
+		if err != nil {
+			return err
+		}
+	}
+	state, err := observePorts()
+	if err != nil {
+		return err
+	}
+	if !state.has(a.Index, lanPortFlags) {
+		if err := k.do("set flags of "+a.Name+in(namespace), func() error { return nlmsg.SetPortFlags(a.Index, lanPortFlags) }); err != nil {
+			return err
+		}
+	}
+	// The macvlan has the guest's MAC address, so the bridge would keep the guest's frames for itself. This entry replaces
+	// the bridge's local entry for that address.
+	if a.Name == p.Tap {
+		if err := k.applyFDB(a.Index, plan.Port{Name: p.Tap, MAC: p.MAC}, state.fdb[a.Index], namespace); err != nil {
+			return err
+		}
+	}
+	return k.applyLink(link, nil, p.Bridge.MTU, namespace)
+}
+
+// moveLANTap is MoveTap for a local network interface. It succeeds without an uplink.
+func (k *Kernel) moveLANTap(p plan.LANPort) error {
+	namespace := k.lan.applied.Name
+	if err := k.moveLink(p.Tap, namespace); err != nil {
+		return err
+	}
+	return netns.In(namespace, func() error {
+		tap, err := netlink.LinkByName(p.Tap)
+		if err != nil {
+			return fmt.Errorf("tap %s%s: %w", p.Tap, in(namespace), err)
+		}
+		bridge, err := k.applyLANBridge(p, namespace)
+		if err != nil {
+			return err
+		}
+		return k.joinLANBridge(tap, bridge, p, namespace)
+	})
+}
+
+// applyLANAccept adds or removes the rules for veths in the host's FORWARD chains, for IPv4 and IPv6.
+func (k *Kernel) applyLANAccept(ctx context.Context, wanted bool) error {
+	if !wanted && k.lan.noAccept {
+		return nil
+	}
+	k.lan.noAccept = false
+	for program, protocol := range map[string]iptables.Protocol{"iptables": iptables.ProtocolIPv4, "ip6tables": iptables.ProtocolIPv6} {
+		if _, err := exec.LookPath(program); err != nil {
+			continue
+		}
+		k.counts.Execs++
+		_, err := withIPTables(ctx, func(*iptables.IPTables) (any, error) {
+			ipt, err := iptables.New(iptables.IPFamily(protocol), iptables.Timeout(lockWait))
+			if err != nil {
+				return nil, err
+			}
+			for _, rule := range plan.LANAcceptRules(k.cfg.Prefix) {
+				if err := setRule(ipt, rule, wanted); err != nil {
+					return nil, fmt.Errorf("%s FORWARD %s: %w", program, strings.Join(rule, " "), err)
+				}
+			}
+			return nil, nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	k.lan.noAccept = !wanted
+	return nil
+}
+
+// setRule makes a rule present in the FORWARD chain, or absent from it.
+func setRule(ipt *iptables.IPTables, rule []string, wanted bool) error {
+	// The check also fails where the kernel lacks the family or the match. No such rule can exist there.
+	present, err := ipt.Exists("filter", "FORWARD", rule...)
+	switch {
+	case err != nil && !wanted, present == wanted:
+		return nil
+	case wanted:
+		return ipt.Insert("filter", "FORWARD", 1, rule...)
+	}
+	return ipt.Delete("filter", "FORWARD", rule...)
+}
+
+// LANPort returns the applied plan of a local network interface.
+func (k *Kernel) LANPort(eniID string) (plan.LANPort, bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.lan.applied.Port(plan.TapName(k.cfg.Prefix, eniID))
+}
+
+// AnnounceOnLAN tells the LAN's switches that a local network interface is behind this host. It sends a RARP request from the
+// guest's MAC address, as QEMU does, because the guest's IP addresses are not known.
+func (k *Kernel) AnnounceOnLAN(eniID string) error {
+	p, planned := k.LANPort(eniID)
+	if !planned || p.Uplink.Name == "" {
+		return fmt.Errorf("announce %s: %w", eniID, ErrNotPlanned)
+	}
+	// Ethernet, IPv4, their address lengths and "reverse request" (RFC 903), then the sender and the target.
+	broadcast, header, noAddress := bytes.Repeat([]byte{0xff}, 6), []byte{0x80, 0x35, 0, 1, 8, 0, 6, 4, 0, 3}, make([]byte, 4)
+	frame := slices.Concat[[]byte](broadcast, p.MAC, header, p.MAC, noAddress, p.MAC, noAddress, make([]byte, 18))
+	return netns.In(plan.LANNamespaceName(k.cfg.Prefix), func() error {
+		link, err := netlink.LinkByName(p.Uplink.Name)
+		if err != nil {
+			return fmt.Errorf("announce %s: %w", eniID, err)
+		}
+		fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
+		if err != nil {
+			return err
+		}
+		defer unix.Close(fd)
+		return unix.Sendto(fd, frame, 0, &unix.SockaddrLinklayer{Ifindex: link.Attrs().Index})
+	})
+}

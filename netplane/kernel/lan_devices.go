@@ -1,0 +1,92 @@
+package kernel
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"sync"
+
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// HostLinks returns the devices of the calling thread's namespace.
+func HostLinks() (plan.HostLinks, error) {
+	links, err := nlmsg.Retry(netlink.LinkList)
+	if err != nil {
+		return nil, err
+	}
+	all, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V4) })
+	if err != nil {
+		return nil, err
+	}
+	addresses := map[int][]netip.Prefix{}
+	for _, a := range all {
+		addresses[a.LinkIndex] = append(addresses[a.LinkIndex], prefixOf(a.IPNet))
+	}
+	var out plan.HostLinks
+	for _, link := range links {
+		a := link.Attrs()
+		l := plan.HostLink{
+			Name: a.Name, Kind: link.Type(), Index: a.Index, MTU: a.MTU, Master: a.MasterIndex, Lower: a.ParentIndex, Ethernet: a.EncapType == "ether",
+			Wireless: link.Type() == "device" && isWireless(a.Name),
+			Up:       a.Flags&net.FlagUp != 0, Carrier: a.RawFlags&unix.IFF_LOWER_UP != 0, Addresses: addresses[a.Index],
+		}
+		if a.NetNsID < 0 { // otherwise the index is one of another namespace
+			l.Parent = a.ParentIndex
+		}
+		if vlan, ok := link.(*netlink.Vlan); ok && vlan.VlanProtocol != netlink.VLAN_PROTOCOL_8021AD {
+			l.VLAN = vlan.VlanId
+		}
+		out = append(out, l)
+	}
+	return out, nil
+}
+
+// isWireless reports whether a device has an 802.11 radio.
+func isWireless(name string) bool {
+	return unix.Access("/sys/class/net/"+name+"/phy80211", unix.F_OK) == nil || unix.Access("/sys/class/net/"+name+"/wireless", unix.F_OK) == nil
+}
+
+// CheckLAN returns an error if guests cannot join a LAN on this host.
+func CheckLAN(l plan.LAN, links plan.HostLinks) error {
+	needsVLAN, err := l.Check(links)
+	switch {
+	case err != nil:
+		return err
+	case needsVLAN && lacksVLANs():
+		return errors.New("the kernel does not support VLANs; install its 8021q module and restart Mica")
+	case lacksMacvlans():
+		return errors.New("the kernel does not support macvlan devices; install its macvlan module and restart Mica")
+	}
+	return nil
+}
+
+var (
+	lacksVLANs = sync.OnceValue(func() bool {
+		return lacksKind(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Vlan{LinkAttrs: a, VlanId: 1} })
+	})
+	lacksMacvlans = sync.OnceValue(func() bool {
+		return lacksKind(func(a netlink.LinkAttrs) netlink.Link { return &netlink.Macvlan{LinkAttrs: a} })
+	})
+)
+
+// lacksKind reports whether the kernel does not know a kind of device, by creating one in a temporary namespace.
+func lacksKind(link func(netlink.LinkAttrs) netlink.Link) bool {
+	err := netns.OnThread(func() error {
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		parent := &netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "parent"}, PeerName: "peer"}
+		if err := netlink.LinkAdd(parent); err != nil {
+			return fmt.Errorf("create a veth: %w", err)
+		}
+		return netlink.LinkAdd(link(netlink.LinkAttrs{Name: "child", ParentIndex: parent.Index}))
+	})
+	return errors.Is(err, unix.EOPNOTSUPP)
+}

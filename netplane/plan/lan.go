@@ -1,0 +1,206 @@
+package plan
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+)
+
+// LANInterface is a local network interface: a guest's interface on one of the owner's networks.
+type LANInterface struct {
+	ID  string // eni-...
+	MAC net.HardwareAddr
+	LAN LAN // without a Device, the interface is connected to nothing
+	// SourceDestCheck restricts the guest to its own MAC address and to untagged frames. Turning it off has an effect only
+	// if the LAN's device is a bridge.
+	SourceDestCheck bool
+}
+
+// LANNamespace is the kernel state of all local network interfaces of a host. The namespace has no addresses.
+type LANNamespace struct {
+	Name    string
+	Sysctls []Sysctl
+	Bridge  []Table // ebtables
+	VLANs   []VLANLink
+	Ports   []LANPort
+	// Accept has the rules for the host's FORWARD chains, without which a policy of DROP would block the veths' frames.
+	Accept [][]string
+}
+
+// VLANLink is a VLAN device that Mica creates, because the host has none for that VLAN. It lives in the LAN namespace, so
+// the host itself does not join the VLAN.
+type VLANLink struct {
+	Name   string
+	Parent HostLink
+	ID     int
+}
+
+// LANPort is a bridge with two ports: a guest's tap, and its uplink to the LAN.
+type LANPort struct {
+	ENI         string
+	Tap         string
+	MAC         net.HardwareAddr // the guest's
+	Bridge      Link
+	Uplink      Link     // a macvlan or a veth; it has no name while the interface is connected to nothing
+	Device      HostLink // the macvlan's parent unless VLAN is set, or the bridge that the veth's peer is in
+	VLAN        string   // name of the VLANLink that is the macvlan's parent
+	Unconnected string   // why there is no uplink
+}
+
+// KindMacvlan is the kind of an uplink that carries one MAC address.
+const KindMacvlan = "macvlan"
+
+// LANNamespaceName is the network namespace of a host's local network interfaces.
+func LANNamespaceName(prefix string) string { return orDefault(prefix) + "-lan" }
+
+// lanPeerPattern is what the names of the veths in the owner's bridges begin with.
+func lanPeerPattern(prefix string) string { return tag(orDefault(prefix)) + "l" }
+
+// LANAcceptRules returns the FORWARD rules that accept the bridged packets of the veths in the owner's bridges.
+func LANAcceptRules(prefix string) (rules [][]string) {
+	for _, direction := range []string{"--physdev-in", "--physdev-out"} {
+		rules = append(rules, []string{"-m", "physdev", direction, lanPeerPattern(prefix) + "+", "--physdev-is-bridged", "-j", "ACCEPT"})
+	}
+	return rules
+}
+
+// BuildLANs plans a host's local network interfaces, given the host's devices. An interface whose LAN cannot be reached
+// gets its bridge without an uplink, so its guest runs and is connected as soon as the LAN is back.
+func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNamespace {
+	out := LANNamespace{Name: LANNamespaceName(prefix), Sysctls: lanSysctls()}
+	var rules []string
+	for _, i := range slices.SortedFunc(slices.Values(interfaces), func(a, b LANInterface) int { return cmp.Compare(a.ID, b.ID) }) {
+		p := LANPort{
+			ENI: i.ID, Tap: TapName(prefix, i.ID), MAC: i.MAC,
+			Bridge: Link{Name: "br-" + tail(i.ID, 11), Kind: KindBridge, MAC: lanMAC(0xfa, i.ID), MTU: 1500},
+		}
+		out.connect(&p, prefix, i, links)
+		rules = append(rules, p.filter()...)
+		out.Ports = append(out.Ports, p)
+	}
+	out.Bridge = []Table{{Name: "filter", Chains: []Chain{
+		{Name: "INPUT", Policy: "DROP"},
+		{Name: "FORWARD", Policy: "ACCEPT", Rules: rules},
+		{Name: "OUTPUT", Policy: "DROP"},
+	}}}
+	return out
+}
+
+// connect gives a port its uplink.
+func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links HostLinks) {
+	if i.LAN.Device == "" {
+		p.Unconnected = "the LAN is not granted to the instance's account, or this host does not have the LAN"
+		return
+	}
+	device, needsVLAN, err := i.LAN.resolve(links)
+	if err != nil {
+		p.Unconnected = err.Error()
+		return
+	}
+	p.Device, p.Bridge.MTU = device, device.MTU
+	if device.Kind == KindBridge && !needsVLAN && !i.SourceDestCheck {
+		// A bridge without a fixed MAC address takes the lowest of its ports, so the peer's address is high.
+		p.Uplink = Link{
+			Name: "ve-" + tail(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
+			Peer: lanPeerPattern(prefix) + tail(i.ID, 9), PeerMAC: lanMAC(0xfe, i.ID),
+		}
+		n.Accept = LANAcceptRules(prefix)
+		return
+	}
+	p.Uplink = Link{Name: "mv-" + tail(i.ID, 11), Kind: KindMacvlan, MAC: i.MAC, MTU: device.MTU}
+	if !needsVLAN {
+		return
+	}
+	p.VLAN = fmt.Sprintf("vl%x.%d", device.Index, i.LAN.VLAN)
+	if !slices.ContainsFunc(n.VLANs, func(v VLANLink) bool { return v.Name == p.VLAN }) {
+		n.VLANs = append(n.VLANs, VLANLink{Name: p.VLAN, Parent: device, ID: i.LAN.VLAN})
+	}
+}
+
+// filter returns the ebtables rules for the frames that the guest sends.
+func (p *LANPort) filter() []string {
+	// A switch with BPDU guard would turn off the host's port. The second address is that of per-VLAN spanning tree.
+	matches := []string{"-d BGA", "-d 01:00:0c:cc:cc:cd"}
+	if p.Uplink.Kind != KindVeth {
+		// A macvlan sends whatever it is given. On a trunk, a tagged frame would enter another VLAN.
+		matches = append(matches, "-s ! "+p.MAC.String(), "-p 0x8100", "-p 0x88a8", "-p 0x9100")
+	}
+	var rules []string
+	for _, m := range matches {
+		rules = append(rules, fmt.Sprintf("%s -i %s -j DROP", m, p.Tap))
+	}
+	return rules
+}
+
+// lanSysctls keep the namespace itself off the LANs. Its bridges still pass IPv6.
+func lanSysctls() []Sysctl {
+	return []Sysctl{
+		{Path: "net/bridge/bridge-nf-call-iptables", Value: "0"},
+		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "0"},
+		{Path: "net/bridge/bridge-nf-call-arptables", Value: "0"},
+		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
+		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
+	}
+}
+
+// lanMAC returns a stable MAC address with the given first byte.
+func lanMAC(first byte, id string) net.HardwareAddr {
+	sum := sha256.Sum256([]byte(id))
+	return append(net.HardwareAddr{first}, sum[:5]...)
+}
+
+// Port returns the port of a tap.
+func (n LANNamespace) Port(tap string) (LANPort, bool) {
+	i := slices.IndexFunc(n.Ports, func(p LANPort) bool { return p.Tap == tap })
+	if i < 0 {
+		return LANPort{}, false
+	}
+	return n.Ports[i], true
+}
+
+// Objects lists what a person can look at of one port.
+func (n LANNamespace) Objects(p LANPort) []Object {
+	link := func(kind, name string) Object {
+		return Object{Kind: kind, Name: name, Check: []string{"ip", "-n", n.Name, "-d", "link", "show", "dev", name}}
+	}
+	out := []Object{link("tap", p.Tap), link("bridge", p.Bridge.Name)}
+	if p.Uplink.Name != "" {
+		out = append(out, link(p.Uplink.Kind, p.Uplink.Name))
+	}
+	if p.VLAN != "" {
+		out = append(out, link("vlan", p.VLAN))
+	}
+	return append(out, Object{Kind: "chain", Name: "FORWARD", Check: []string{"ip", "netns", "exec", n.Name, "ebtables", "-L", "FORWARD", "--Lc"}})
+}
+
+// String is the plan as text, with a line for each object.
+func (n LANNamespace) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "namespace %s\n", n.Name)
+	writeSysctls(&b, n.Sysctls)
+	writeTables(&b, "ebtables", n.Bridge)
+	for _, v := range n.VLANs {
+		fmt.Fprintf(&b, "  vlan %s id %d on %s\n", v.Name, v.ID, v.Parent.Name)
+	}
+	for _, p := range n.Ports {
+		fmt.Fprintf(&b, "  port %s of %s in %s mac %s mtu %d: %s\n", p.Tap, p.ENI, p.Bridge.Name, p.MAC, p.Bridge.MTU, p.Connection())
+	}
+	for _, rule := range n.Accept {
+		fmt.Fprintf(&b, "host FORWARD %s\n", strings.Join(rule, " "))
+	}
+	return b.String()
+}
+
+// Connection describes how the port reaches its LAN.
+func (p LANPort) Connection() string {
+	switch p.Uplink.Kind {
+	case KindVeth:
+		return fmt.Sprintf("veth %s to %s in %s", p.Uplink.Name, p.Uplink.Peer, p.Device.Name)
+	case KindMacvlan:
+		return fmt.Sprintf("macvlan %s on %s", p.Uplink.Name, cmp.Or(p.VLAN, p.Device.Name))
+	}
+	return "not connected: " + p.Unconnected
+}

@@ -1,0 +1,118 @@
+package plan
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+)
+
+// LAN says how a host reaches one of the owner's networks.
+type LAN struct {
+	Device string
+	VLAN   int // 0 is untagged
+}
+
+// HostLink is a network device in the host's own namespace.
+type HostLink struct {
+	Name, Kind string
+	Index, MTU int
+	Master     int // index of the bridge or bond that it is a port of
+	Parent     int // index of the device that a VLAN or macvlan device is on
+	Lower      int // like Parent, but it can be an index in another namespace
+	VLAN       int // the ID of a VLAN device
+	Ethernet   bool
+	Wireless   bool
+	Up         bool
+	Carrier    bool
+	Addresses  []netip.Prefix
+}
+
+// HostLinks are all devices of a host.
+type HostLinks []HostLink
+
+func (h HostLinks) find(match func(HostLink) bool) (HostLink, bool) {
+	if i := slices.IndexFunc(h, match); i >= 0 {
+		return h[i], true
+	}
+	return HostLink{}, false
+}
+
+func (h HostLinks) byIndex(index int) (HostLink, bool) {
+	return h.find(func(l HostLink) bool { return l.Index == index })
+}
+
+// resolve returns the device to connect guests to. needsVLAN means that Mica must create a VLAN device on it. The kernel
+// allows one such device for each VLAN, so an existing device is used instead.
+func (l LAN) resolve(links HostLinks) (device HostLink, needsVLAN bool, err error) {
+	device, found := links.find(func(x HostLink) bool { return x.Name == l.Device })
+	switch {
+	case !found:
+		return device, false, fmt.Errorf("the device %s does not exist", l.Device)
+	case device.Wireless:
+		return device, false, fmt.Errorf("%s is a Wi-Fi device, and access points accept only the host's own MAC address; use Ethernet", l.Device)
+	case !device.Ethernet:
+		return device, false, fmt.Errorf("%s is not an Ethernet device", l.Device)
+	}
+	if l.VLAN != 0 {
+		existing, found := links.find(func(x HostLink) bool { return x.Parent == device.Index && x.VLAN == l.VLAN })
+		if found {
+			device = existing
+		}
+		needsVLAN = !found
+	}
+	if master, isPort := links.byIndex(device.Master); isPort {
+		return device, false, fmt.Errorf("%s is a port of %s; use %s as the LAN's device", device.Name, master.Name, master.Name)
+	}
+	return device, needsVLAN, nil
+}
+
+// Check returns an error if guests cannot reach the LAN through the host's devices. needsVLAN means that the kernel must
+// support VLAN devices.
+func (l LAN) Check(links HostLinks) (needsVLAN bool, err error) {
+	device, needsVLAN, err := l.resolve(links)
+	switch {
+	case err != nil:
+		return false, err
+	case !device.Up:
+		return false, fmt.Errorf("%s is down; run `ip link set %s up`", device.Name, device.Name)
+	case !device.Carrier:
+		return false, fmt.Errorf("%s has no carrier; check its cable or its ports", device.Name)
+	}
+	return needsVLAN, nil
+}
+
+// Exposure says how guests on the LAN could send frames into the cluster's underlay network, or returns "" if the host's
+// devices show no way. Tunnels trust source addresses, so such a guest could inject packets into any VPC.
+func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
+	device, needsVLAN, err := l.resolve(links)
+	carrier, found := links.find(func(x HostLink) bool {
+		return slices.ContainsFunc(x.Addresses, func(p netip.Prefix) bool { return p.Addr() == underlay })
+	})
+	if err != nil || !found || needsVLAN {
+		return "" // the host is in no VLAN that it lacks a device for, and guests in a VLAN cannot send tags
+	}
+	const risk = "could forge the tunnel packets between hosts, and so bypass the security groups of every VPC"
+	sameSubnet := slices.ContainsFunc(device.Addresses, func(p netip.Prefix) bool { return p.Contains(underlay) })
+	if sameSubnet || carrier.Kind == KindMacvlan && carrier.Parent == device.Index {
+		return fmt.Sprintf("%s is on the cluster's underlay network (%s), so guests on this LAN %s", device.Name, underlay, risk)
+	}
+	if vlan := links.vlanBelow(carrier, device); vlan != 0 && device.Kind == KindBridge {
+		return fmt.Sprintf("the bridge %s is on a trunk that carries the cluster's underlay (%s, VLAN %d), so guests without "+
+			"source/destination checks %s", device.Name, underlay, vlan, risk)
+	}
+	return ""
+}
+
+// vlanBelow returns the ID of the VLAN through which a device, or one of its ports, runs over a bridge or one of that
+// bridge's ports. It returns 0 if there is no such VLAN.
+func (h HostLinks) vlanBelow(upper, bridge HostLink) int {
+	for _, l := range h {
+		if l.VLAN == 0 || l.Index != upper.Index && l.Master != upper.Index {
+			continue
+		}
+		if trunk, found := h.byIndex(l.Parent); found && (trunk.Index == bridge.Index || trunk.Master == bridge.Index) {
+			return l.VLAN
+		}
+	}
+	return 0
+}
