@@ -176,6 +176,8 @@ type network interface {
 	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
 	// Leases says what DHCP tells each of an instance's interfaces, for people.
 	Leases(b *agentpb.Boot) []string
+	// LANs checks the devices of the assigned LANs.
+	LANs() []*agentpb.LANStatus
 	// Answers reports whether a guest answers at an interface's primary address.
 	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
 	// Probe sends one packet in an interface's place.
@@ -344,6 +346,8 @@ func (a *Agent) wake(keys []string) {
 			a.transfers.loop.Hint(key)
 		case "template":
 			a.templates.loop.Hint(id)
+		case "lan":
+			a.status.hint()
 		case "nic", "remote":
 			network = network || a.cfg.Kernel != nil // simulated guests reach nobody
 		default:

@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -96,6 +98,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
 	s.Devices = a.hostDevices()
+	s.Lans = a.net.LANs()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
@@ -153,6 +156,9 @@ func (a *Agent) growth() (mib int64) {
 // time, and each word is written to their log.
 func matters(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
+		return true
+	}
+	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }

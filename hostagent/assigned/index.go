@@ -43,6 +43,9 @@ func newIndex(items map[string]*agentpb.Item) *Index {
 			}
 		}
 		for _, n := range b.GetInterfaces() {
+			if n.Lan != nil {
+				continue // it is not in the VPC
+			}
 			x.ByAddress[n.VpcId+"/"+n.PrivateIp] = b
 			x.ByMAC[n.VpcId+"/"+n.Mac] = b
 			x.Interfaces[n.VpcId+"/"+n.PrivateIp] = n.Id

@@ -36,6 +36,8 @@ type NIC struct {
 	VPC    string `json:"vpc"`
 	Subnet string `json:"subnet"`
 	MAC    string `json:"mac"`
+	// Local is set for an interface on a LAN.
+	Local bool `json:"local,omitempty"`
 	// Queues is the number of queue pairs; 0 is 1. The tap is made for it, and the guest's device must agree with the tap.
 	Queues int `json:"queues,omitempty"`
 
@@ -51,6 +53,9 @@ func (n NIC) parting() Parting { return n.Parting }
 
 // forGuest returns the interface as the hypervisor takes it.
 func (n NIC) forGuest(mtu int) hypervisor.NIC {
+	if n.Local {
+		mtu = 0 // the VPCs' MTU does not apply; the guest uses Ethernet's, or what the LAN's DHCP server says
+	}
 	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, MTU: mtu, Queues: n.Queues}
 }
 

@@ -271,7 +271,7 @@ func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *
 }
 
 func nicOf(i *agentpb.Interface, tap func(eni string) string) NIC {
-	return NIC{ID: i.GetId(), Tap: tap(i.GetId()), VPC: i.GetVpcId(), Subnet: i.GetSubnetId(), MAC: i.GetMac()}
+	return NIC{ID: i.GetId(), Tap: tap(i.GetId()), VPC: i.GetVpcId(), Subnet: i.GetSubnetId(), MAC: i.GetMac(), Local: i.GetLan() != nil}
 }
 
 // retire clears away an older epoch: its guest is destroyed before the newer starts,

@@ -15,7 +15,7 @@ import (
 // input. The fields that are listed are used elsewhere.
 func TestEveryFieldReachesThePlan(t *testing.T) {
 	var r reader
-	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach")
+	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
 	eachField(t, &agentpb.Subnet{}, r.subnet, "zone")
 	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain")

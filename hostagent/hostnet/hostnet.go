@@ -51,8 +51,9 @@ type Network struct {
 	api      *api.Server
 	wake     chan struct{}
 	applying sync.Mutex   // one Apply at a time; a second sees the newest assignments
-	around   surroundings // of who applies, as are the next two
+	around   surroundings // of who applies, as are the next three
 	plans    planner
+	lans     appliedLANs
 	next     time.Time // when all is looked at again; of Run
 	missed   prometheus.Counter
 
@@ -171,11 +172,12 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	if err := n.lookAround(); err != nil {
 		return err
 	}
+	n.lans.valid = n.lans.valid && !all
 	amended := false
 	v := n.cfg.Set.Look(all)
 	s, err := n.plans.next(v, n.around)
 	if err == nil && s.is != nil {
-		err = n.enforce(v, s.is, func() error { return n.amend(ctx, s) })
+		err = n.enforce(ctx, v, s.is, func() error { return n.amend(ctx, s) })
 		if amended = !errors.Is(err, kernel.ErrWhole); amended && !all {
 			return err
 		}
@@ -191,7 +193,7 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	if amended {
 		n.judge(s.all.desired)
 	}
-	return n.enforce(v, s.all, func() error {
+	return n.enforce(ctx, v, s.all, func() error {
 		if all {
 			return n.kernel.Apply(ctx, s.all.desired)
 		}
@@ -216,7 +218,7 @@ func (n *Network) judge(d plan.Desired) {
 }
 
 // enforce puts a plan of a view into force, with what is served in its VPCs.
-func (n *Network) enforce(v assigned.View, p *planned, do func() error) error {
+func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do func() error) error {
 	for _, err := range p.errs {
 		n.cfg.Log.Error("cannot parse an assignment", "host_id", n.cfg.HostID, "err", err)
 	}
@@ -228,7 +230,7 @@ func (n *Network) enforce(v assigned.View, p *planned, do func() error) error {
 		n.cfg.Log.Warn("cannot stop a load balancer node", "err", err)
 	}
 	failpoint.Hit("network.before")
-	err := do()
+	err := errors.Join(n.applyLANs(ctx, p.lans), do())
 	failpoint.Hit("network.after")
 	if errors.Is(err, kernel.ErrWhole) {
 		return err
@@ -261,6 +263,9 @@ func (n *Network) Apply(ctx context.Context, b *agentpb.Boot) error {
 		if !n.kernel.AppliedVPC(i.VpcId) {
 			return err
 		}
+		if _, applied := n.kernel.LANPort(i.Id); i.Lan != nil && boot.Served(i) && !applied {
+			return err
+		}
 	}
 	return nil // what failed, if anything, is another VPC
 }
@@ -287,7 +292,11 @@ func (n *Network) CreateTap(ctx context.Context, nic boot.NIC) error {
 
 // AttachTap implements boot.Network.
 func (n *Network) AttachTap(ctx context.Context, nic boot.NIC) error {
-	return n.kernel.MoveTap(ctx, nic.Tap, nic.VPC)
+	err := n.kernel.MoveTap(ctx, nic.Tap, nic.VPC)
+	if err == nil && nic.Local {
+		go n.announceOnLAN(nic.ID)
+	}
+	return err
 }
 
 // RemoveTap implements boot.Network.
@@ -322,6 +331,10 @@ func (n *Network) Watch(ctx context.Context, w probe.Watch) (Watching, error) {
 func (n *Network) Leases(b *agentpb.Boot) []string {
 	var out []string
 	for _, i := range b.Interfaces {
+		if i.Lan != nil {
+			out = append(out, n.describeLAN(i))
+			continue
+		}
 		mac, err := net.ParseMAC(i.Mac)
 		if err != nil {
 			continue

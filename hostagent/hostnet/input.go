@@ -55,7 +55,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			return
 		}
 		for _, n := range item.GetBoot().GetInterfaces() {
-			if !boot.Served(n) || onAnotherHost(set, item.GetBoot(), n.Id, over) {
+			if n.Lan != nil || !boot.Served(n) || onAnotherHost(set, item.GetBoot(), n.Id, over) {
 				continue
 			}
 			if v := in.vpcs[n.VpcId]; v != nil {

@@ -2,6 +2,7 @@ package hostnet
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/netplane/plan"
@@ -24,6 +25,7 @@ type situation struct {
 type planned struct {
 	input   plan.Host
 	desired plan.Desired
+	lans    []plan.LANInterface
 	errs    []error // of rows that cannot be read, and were left out
 }
 
@@ -52,13 +54,16 @@ func (p *planner) next(v assigned.View, around surroundings) (out step, err erro
 
 func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out := new(planned)
-	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, func(b *agentpb.Boot) bool {
+	over := func(b *agentpb.Boot) bool {
 		key := fmt.Sprint(b.GetInstanceId(), " ", b.GetEpoch())
 		if _, known := s.ended[key]; !known {
 			s.ended[key] = p.cfg.Over(b)
 		}
 		return s.ended[key]
-	})
+	}
+	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, over)
+	lans, lanTaps, lanErrs := lanInput(set, p.cfg.Prefix, over)
+	out.lans, out.errs = lans, append(out.errs, lanErrs...)
 	logs := flowLogs(set)
 	for i := range out.input.VPCs {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
@@ -71,7 +76,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	if out.desired, err = plan.Build(out.input); err != nil {
 		return nil, err
 	}
-	out.desired.Host.KeepLinks = append(out.desired.Host.KeepLinks, incomingTaps(set, p.cfg.Prefix)...)
+	out.desired.Host.KeepLinks = slices.Concat(out.desired.Host.KeepLinks, incomingTaps(set, p.cfg.Prefix), lanTaps)
 	return out, nil
 }
 

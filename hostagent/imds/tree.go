@@ -132,9 +132,12 @@ func (t *tree) network(m *agentpb.Metadata) {
 		at := "network/interfaces/macs/" + mac + "/"
 		t.set(at+"device-number", strconv.Itoa(int(n.GetDeviceIndex())))
 		t.set(at+"interface-id", n.GetId())
-		t.set(at+"local-hostname", hostname)
 		t.set(at+"mac", mac)
 		t.set(at+"owner-id", cmp.Or(n.GetOwner(), m.GetAccount()))
+		if n.GetLocal() {
+			continue // cloud-init configures every listed interface by DHCP, and would add routes for the VPC's addresses
+		}
+		t.set(at+"local-hostname", hostname)
 		t.set(at+"security-group-ids", strings.Join(n.GetGroupIds(), "\n"))
 		t.set(at+"security-groups", strings.Join(n.GetGroupNames(), "\n"))
 		t.set(at+"subnet-id", n.GetSubnetId())
