@@ -59,6 +59,7 @@ var operatorRoutes = []string{
 	"GET cluster", "GET log/recent", "GET access/explain", "GET joining", "POST joining", "POST tokens",
 	"GET hosts", "GET hosts/*/doctor", "POST hosts/*/cordon", "POST hosts/*/uncordon", "POST hosts/*/drain", "POST hosts/*/start-drained",
 	"GET instances", "GET fleet", "POST instances/*/migrate",
+	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",
 	"GET accounts/usage", "POST accounts", "GET quotas", "PUT accounts/*/quotas",
 	"GET backups/summary", "GET backups/*/contents", "PUT backups/schedule", "DELETE backups",
 	"POST backups/now", "POST backups/verify", "POST backups/restore",

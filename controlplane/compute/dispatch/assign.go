@@ -59,6 +59,9 @@ func (a *assigner) because(of source) bool {
 		if h != nil && h.Underlay.IsValid() {
 			a.needs[machines] = true
 		}
+		if h != nil && slices.Contains(h.Features, model.FeatureLAN) {
+			a.lans(h)
+		}
 		if h != nil && slices.Contains(h.Features, model.FeatureSavedMemory) {
 			a.templates(h)
 		}
@@ -273,7 +276,7 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	meta := &agentpb.InterfaceMeta{
 		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,
-		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account,
+		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
 	}
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
 		meta.SubnetCidr = s.CIDR.String()
@@ -331,6 +334,9 @@ func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 	if n.VPC != vpc {
 		_, there = a.strayNIC(vpc, id) // which counts when the row is gone
 		return out, there
+	}
+	if n.LAN != "" {
+		return out, true // the VPC cannot reach it
 	}
 	out.names, out.groups = a.names(n), n.Groups
 	for _, ip := range n.PrivateIPs() {

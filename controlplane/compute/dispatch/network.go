@@ -22,6 +22,9 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 		Groups: n.Groups, SourceDestCheck: n.SourceDestCheck, DeviceIndex: int32(n.DeviceIndex),
 		Attachment: n.AttachmentID, Detach: detaches[n.Leaving],
 	}
+	if n.LAN != "" {
+		out.Lan = &agentpb.LAN{Id: n.LAN}
+	}
 	for _, s := range n.Secondary {
 		out.Secondary = append(out.Secondary, &agentpb.PrivateAddress{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
 	}
@@ -194,7 +197,7 @@ func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
 	out := model.Interface{
 		ID: n.Id, Owned: s.Owned, VPC: n.VpcId, Subnet: n.SubnetId, MAC: n.Mac, PrivateIP: addr(n.PrivateIp), PublicIP: addr(n.PublicIp), Groups: n.Groups,
 		SourceDestCheck: n.SourceDestCheck, Instance: s.Instance, DeviceIndex: int(n.DeviceIndex), AttachmentID: cmp.Or(n.Attachment, ids.New(ids.Attachment)),
-		DeleteOnTermination: true,
+		DeleteOnTermination: true, LAN: n.Lan.GetId(),
 	}
 	for _, a := range n.Secondary {
 		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: addr(a.PrivateIp), Public: addr(a.PublicIp)})

@@ -11,6 +11,9 @@ import (
 // metadata and DNS names keep the addresses, as in EC2.
 func (a *assigner) assignedInterface(n *model.Interface) *agentpb.Interface {
 	out := toInterface(n)
+	if n.LAN != "" {
+		out.Lan = a.lanOf(n)
+	}
 	if len(n.PublicIPs()) == 0 || !store.BlockModeOf(a.r, n.Owned, n.VPC, n.Subnet).Blocks(n) {
 		return out
 	}

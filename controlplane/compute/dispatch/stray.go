@@ -149,7 +149,9 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 			if n.Id != id || n.VpcId != vpc {
 				continue
 			}
-			there = true
+			if there = true; n.Lan != nil {
+				continue
+			}
 			r := &agentpb.Remote{Id: n.Id, VpcId: n.VpcId, SubnetId: n.SubnetId, Mac: n.Mac, PrivateIp: n.PrivateIp}
 			out.groups, out.addresses = n.Groups, []string{n.PrivateIp}
 			for _, second := range n.Secondary {

@@ -63,7 +63,7 @@ func detached(tx *store.Tx, eni string) error {
 func free(i *model.Interface) *model.Interface {
 	next := *i
 	next.Instance, next.AttachmentID, next.DeviceIndex, next.DeleteOnTermination = "", "", 0, false
-	next.Arriving, next.Leaving = false, model.LeaveNot
+	next.Arriving, next.Leaving, next.LAN = false, model.LeaveNot, ""
 	return &next
 }
 

@@ -90,7 +90,7 @@ func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 		Devices: u.Devices, LockedMiB: u.LockedMiB,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
 		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
-		Firmware: h.Firmware, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
+		Firmware: h.Firmware, LANs: h.LANs.Usable, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
 	}
 }
 

@@ -19,6 +19,7 @@ type HostReport struct {
 	CPU                         string
 	Firmware                    []string
 	Repository, RepositoryPlace string
+	LANs                        []LANReport
 }
 
 // ReportHost takes a host's word about itself. Saying it again changes nothing. A host that
@@ -32,6 +33,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.DiskMiB, next.FreeMiB, next.GrowthMiB = r.DiskMiB, r.FreeMiB, r.GrowthMiB
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
 	next.Firmware = r.Firmware
+	next.LANs = hostLANs(tx, r.LANs)
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
 	if len(r.Machines) > 0 {
 		next.Machines = r.Machines

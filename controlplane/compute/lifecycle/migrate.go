@@ -50,6 +50,9 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	}
 	place, why := scheduler.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
+		if why.NoLAN() {
+			others = "; it needs " + NameLANs(tx, request.LANs) + others
+		}
 		return nil, apierr.New("InsufficientInstanceCapacity", "instance %s cannot migrate to any host: %s%s", id, why, others)
 	}
 	next := *i

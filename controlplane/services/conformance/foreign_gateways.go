@@ -28,6 +28,8 @@ var foreignGateways = map[string][]string{
 		noVPNGateway + "GatewayId={vgw}&RouteTableId={own:rtb}", "InvalidRouteTableID.NotFound GatewayId={own:vgw}&RouteTableId={rtb}",
 	},
 
+	"DescribeLocalGateways": {"InvalidLocalGatewayID.NotFound LocalGatewayId.1=lgw-0123456789abcdef0"},
+
 	"DescribeCustomerGateways": {"InvalidCustomerGatewayID.NotFound CustomerGatewayId.1={cgw}"},
 	"DeleteCustomerGateway":    {"InvalidCustomerGatewayID.NotFound CustomerGatewayId={cgw}"},
 

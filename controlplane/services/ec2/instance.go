@@ -191,6 +191,9 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 				out.PublicIpAddress, out.PublicDnsName = shown.Association.PublicIp, shown.Association.PublicDnsName
 			}
 		}
+		if eni.LAN != "" {
+			out.OutpostArn = new(i.outpost())
+		}
 		out.NetworkInterfaces = append(out.NetworkInterfaces, shown)
 	}
 	return out

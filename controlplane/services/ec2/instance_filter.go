@@ -89,13 +89,14 @@ func instanceFields() map[string]instanceField {
 		"instance.group-id":   ofPrimary(func(e *model.Interface) []string { return e.Groups }),
 		"instance.group-name": groupNames,
 		"ip-address":          ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PublicIP) }),
+		"outpost-arn":         func(i *instanceRow) []string { return resource.StringValue(i.outpost()) },
 		"private-dns-name":    func(i *instanceRow) []string { return resource.StringValue(instanceName(i)) },
 		"private-ip-address":  ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PrivateIP) }),
 		"source-dest-check":   ofPrimary(func(e *model.Interface) []string { return resource.BoolValue(e.SourceDestCheck) }),
 	}
 	for _, name := range []string{
 		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-resource-group-arn",
-		"ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal", "outpost-arn",
+		"ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal",
 		"product-code", "product-code.type", "ramdisk-id", "requester-id",
 		"tpm-support",
 	} {

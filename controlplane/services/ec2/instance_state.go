@@ -159,11 +159,16 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	if request.Cores = lifecycle.CoresOf(i); request.Cores.Count > 0 {
 		request.Slots = nil
 	}
+	if err := requireLANsToStart(c, i, &request); err != nil {
+		return scheduler.Assignment{}, err
+	}
 	place, why := a.placeNearVolumes(c, i, request)
 	elsewhere := slices.IndexFunc(request.Slots, func(s scheduler.Slot) bool { return s.Count > 0 })
 	switch {
 	case i.Placement.Target != "" && elsewhere < 0:
 		return scheduler.Assignment{}, reservationExceeded(i.Placement.Target)
+	case len(place.Assignments) == 0 && why.NoLAN():
+		return scheduler.Assignment{}, noLAN(c, request)
 	case len(place.Assignments) == 0 && why.NoProcessor():
 		return scheduler.Assignment{}, noProcessor(i, request.Processor)
 	case len(place.Assignments) == 0 && i.Placement.Tenancy != resource.TenancyHost:

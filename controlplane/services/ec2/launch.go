@@ -317,6 +317,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		request.Features = append(request.Features, model.FeatureHostDevices)
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
+	l.requireLANs(&request)
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -328,6 +329,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	} else if len(place.Assignments) == 0 {
 		request.Firmware = l.firmware
 		place = lifecycle.PlaceOverSpot(c, c.Region, a.deps.Placement, request)
+	}
+	if len(place.Assignments) == 0 && why.NoLAN() {
+		return place, noLAN(c, request)
 	}
 	if len(place.Assignments) == 0 {
 		if err := a.checkOfferedIn(c, l.instanceType.Name, l.instanceType.Arch, zones); err != nil {

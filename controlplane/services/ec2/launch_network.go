@@ -41,6 +41,9 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		if n.addresses() > l.instanceType.Addresses {
 			return vpc.AddressLimitExceeded()
 		}
+		if err := n.checkLAN(c); err != nil {
+			return err
+		}
 		l.nics = append(l.nics, n)
 	}
 	slices.SortFunc(l.nics, func(x, y nic) int { return x.index - y.index })
@@ -194,11 +197,14 @@ func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model
 		eni := *n.existing
 		eni.Instance, eni.DeviceIndex, eni.DeleteOnTermination = i.ID, n.index, n.delete
 		eni.AttachmentID, eni.Attached, eni.Arriving = ids.New(ids.Attachment), c.Now(), true
+		if eni.LAN = n.lan(); eni.LAN != "" {
+			eni.AutoPublicIP = false
+		}
 		return &eni, store.Interfaces.Put(c.Tx, &eni)
 	}
 	return vpc.CreateInterface(c.Tx, i.Owned, vpc.InterfaceSpec{
 		Subnet: n.subnet, PrivateIP: n.wanted.Primary, Secondary: n.wanted.Secondary, SecondaryCount: n.wanted.SecondaryCount, Groups: n.groups, Description: n.text,
-		AutoPublicIP:    n.index == 0 && ptr.Or(n.public, n.subnet.MapPublicIP),
+		AutoPublicIP:    n.index == 0 && n.lan() == "" && ptr.Or(n.public, n.subnet.MapPublicIP),
 		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.delete, Tags: tags, Tracking: n.tracking,
 	})
 }

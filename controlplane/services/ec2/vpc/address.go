@@ -172,6 +172,8 @@ func (a *API) associateAddress(c *action.Call, in *gen.AssociateAddressRequest) 
 	}
 	may := ptr.Or(in.AllowReassociation, true)
 	switch {
+	case eni.LAN != "":
+		return nil, NoPublicAddressOnLAN()
 	case !slices.Contains(eni.PrivateIPs(), private):
 		return nil, apierr.New("InvalidParameterValue", "The private address %s is not assigned to network interface '%s'.", private, eni.ID)
 	case gatewayOf(c, eni.VPC) == nil:

@@ -44,6 +44,7 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerRoutes(r)
 	a.registerGateways(r)
 	a.registerVPNGateways(r)
+	a.registerLANs(r)
 	a.registerCustomerGateways(r)
 	a.registerPublicAccess(r)
 	a.registerNATGateways(r)

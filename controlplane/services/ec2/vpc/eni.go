@@ -241,6 +241,7 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 		InterfaceType:      new(interfaceType(i)),
 		Ipv6Addresses:      []*gen.NetworkInterfaceIpv6Address{},
 		MacAddress:         &i.MAC,
+		OutpostArn:         ptr.NonZero(OutpostOf(r, i)),
 		PrivateDnsName:     new(privateName(i)),
 		PrivateIpAddress:   new(i.PrivateIP.String()),
 		RequesterId:        requesterID(i),
@@ -375,6 +376,7 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 	}
 	if s.Instance != "" {
 		i.Instance, i.DeviceIndex = s.Instance, s.DeviceIndex
+		i.LAN = s.Subnet.LANAt(s.DeviceIndex)
 		i.AttachmentID, i.Attached, i.Arriving = ids.New(ids.Attachment), tx.Now(), true
 	}
 	if err := store.Interfaces.Put(tx, i); err != nil {

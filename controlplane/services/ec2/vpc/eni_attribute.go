@@ -96,6 +96,9 @@ func (a *API) setAutoPublic(c *action.Call, i *model.Interface, on bool) error {
 		return apierr.New("InvalidParameterCombination",
 			"Only the primary network interface of an instance can have an auto-assigned public address. Associate an Elastic IP address instead.")
 	}
+	if on && i.LAN != "" {
+		return NoPublicAddressOnLAN()
+	}
 	elastic := heldAddresses(c, i)[0].elastic.ID != ""
 	next := *i
 	next.AutoPublicIP = on

@@ -140,6 +140,10 @@ func (a *API) attachNetworkInterface(c *action.Call, in *gen.AttachNetworkInterf
 		return nil, err
 	}
 	next := *eni
+	if next.LAN, err = lanForAttachment(c, eni, i.ID, index); err != nil {
+		return nil, err
+	}
+	next.AutoPublicIP = next.AutoPublicIP && next.LAN == ""
 	next.Instance, next.DeviceIndex, next.DeleteOnTermination = i.ID, index, false
 	next.AttachmentID, next.Attached = ids.New(ids.Attachment), c.Now()
 	next.Arriving = i.state != model.StateStopped

@@ -16,7 +16,7 @@ func InstanceFilters() map[string]func(InterfaceRow) []string {
 	}
 	for _, name := range []string{
 		"addresses.association.carrier-ip", "addresses.association.customer-owned-ip", "association.carrier-ip", "association.customer-owned-ip", "ipv4-prefixes.ipv4-prefix", "ipv6-address", "ipv6-addresses.ipv6-address",
-		"ipv6-addresses.is-primary-ipv6", "ipv6-prefixes.ipv6-prefix", "outpost-arn",
+		"ipv6-addresses.is-primary-ipv6", "ipv6-prefixes.ipv6-prefix",
 	} {
 		all["network-interface."+name] = resource.NoValue[InterfaceRow]
 	}
@@ -25,6 +25,7 @@ func InstanceFilters() map[string]func(InterfaceRow) []string {
 	}
 	all["network-interface.addresses.private-dns-name"] = eachAddress(func(x heldAddress) []string { return resource.StringValue(x.privateName()) })
 	all["network-interface.public-dns-name"] = eachAddress(func(x heldAddress) []string { return resource.StringValue(x.publicName()) })
+	all["network-interface.outpost-arn"] = func(e InterfaceRow) []string { return resource.StringValue(OutpostOf(e.Reader, e.Row)) }
 	all["network-interface.attachment.network-card-index"] = resource.ConstantValue[InterfaceRow]("0")
 	all["network-interface.deny-all-igw-traffic"] = resource.ConstantValue[InterfaceRow]("false")
 	all["network-interface.ipv6-native"] = resource.ConstantValue[InterfaceRow]("false")

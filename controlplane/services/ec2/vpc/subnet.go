@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 type subnetRow = resource.RowWithReader[*model.Subnet]
@@ -46,11 +47,11 @@ var subnetListing = resource.Subnets.ListingWithReader("DescribeSubnets", wire.P
 	"private-dns-name-options-on-launch.enable-resource-name-dns-aaaa-record": resource.ConstantValue[subnetRow]("false"),
 
 	"customer-owned-ipv4-pool":                    resource.NoValue[subnetRow],
-	"enable-lni-at-device-index":                  resource.NoValue[subnetRow],
+	"enable-lni-at-device-index":                  subnetLocalDeviceIndex,
 	"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[subnetRow],
 	"ipv6-cidr-block-association.association-id":  resource.NoValue[subnetRow],
 	"ipv6-cidr-block-association.state":           resource.NoValue[subnetRow],
-	"outpost-arn":                                 resource.NoValue[subnetRow],
+	"outpost-arn":                                 func(s subnetRow) []string { return resource.StringValue(s.Row.LAN.ARN) },
 })
 
 func subnetZone(s subnetRow) []string    { return resource.StringValue(s.Row.Zone) }
@@ -82,6 +83,8 @@ func toSubnet(s subnetRow) *gen.Subnet {
 		MapPublicIpOnLaunch:         &s.Row.MapPublicIP,
 		BlockPublicAccessStates:     toBlockStates(s.Reader, s.Row.Owned, s.Row.VPC, s.Row.ID),
 		MapCustomerOwnedIpOnLaunch:  new(false),
+		OutpostArn:                  ptr.NonZero(s.Row.LAN.ARN),
+		EnableLniAtDeviceIndex:      localDeviceIndex(s.Row),
 		AssignIpv6AddressOnCreation: new(false),
 		EnableDns64:                 new(false),
 		Ipv6Native:                  new(false),

@@ -19,10 +19,10 @@ import (
 )
 
 func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6, no IPAM pools, no Outposts"}, a.createSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6, no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
 	wire.Check(r, "CreateSubnet", checkCreateSubnet)
 	wire.Handle(r, wire.Spec{Name: "DeleteSubnet", Resource: "subnet", Mutates: true}, a.deleteSubnet)
-	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true, Partial: "no IPv6, no Outposts"}, a.modifySubnetAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true, Partial: "no IPv6, no customer-owned addresses"}, a.modifySubnetAttribute)
 }
 
 func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
@@ -31,8 +31,6 @@ func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
 		return IPv6Unsupported("An IPv6 CIDR block")
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return noIPAM()
-	case in.OutpostArn != nil:
-		return apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts.")
 	case in.CidrBlock == nil:
 		return resource.MissingParameter("cidrBlock")
 	}
@@ -76,6 +74,9 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	s := &model.Subnet{
 		ID: ids.New(ids.Subnet), Owned: c.Owner(), VPC: v.ID, Zone: zone, CIDR: block,
 		Created: c.Now(), Tags: tags,
+	}
+	if err := a.placeOnOutpost(c, in, s); err != nil {
+		return nil, err
 	}
 	if err := putSubnet(c.Tx, s); err != nil {
 		return nil, err
@@ -158,6 +159,15 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 	set(in.EnableResourceNameDnsAAAARecordOnLaunch, &aaaa)
 	set(in.MapCustomerOwnedIpOnLaunch, &pool)
 	set(in.DisableLniAtDeviceIndex, &noLNI)
+	if noLNI {
+		next.LAN.Enabled, next.LAN.DeviceIndex = false, 0
+	}
+	if in.EnableLniAtDeviceIndex != nil {
+		if err := enableLocalInterfaces(&next, *in.EnableLniAtDeviceIndex); err != nil {
+			return nil, err
+		}
+		asked++
+	}
 	if in.PrivateDnsHostnameTypeOnLaunch != nil {
 		next.Hostname = *in.PrivateDnsHostnameTypeOnLaunch
 		asked++
@@ -165,8 +175,8 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 	switch {
 	case ipv6 || dns64 || aaaa:
 		return nil, IPv6Unsupported("This attribute")
-	case pool || in.CustomerOwnedIpv4Pool != nil || in.EnableLniAtDeviceIndex != nil:
-		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: Outposts.")
+	case pool || in.CustomerOwnedIpv4Pool != nil:
+		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: customer-owned IP addresses.")
 	case asked == 0:
 		return nil, apierr.New("MissingParameter", "The request must contain an attribute of the subnet")
 	case asked > 1:

@@ -18,6 +18,9 @@ var (
 	}
 )
 
+// LocalGatewayKind is the id kind of the local gateways that stand for LANs.
+var LocalGatewayKind = IDKind{ids.LocalGateway, "InvalidLocalGatewayID.Malformed", "InvalidLocalGatewayID.NotFound", "localGateway ID", false}
+
 // The resource types of VPN gateways, and of exclusions from VPC Block Public Access.
 var (
 	VPNGateways            = NewType("vpn-gateway", VPNGatewayKind, store.VPNGateways)

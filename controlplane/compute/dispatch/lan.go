@@ -1,0 +1,41 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// lans puts the LANs for which a host has a device, so that it checks them.
+func (a *assigner) lans(h *model.Host) {
+	for l := range store.LANs.List(a.r) {
+		if device := l.DeviceOn(h); device != "" {
+			a.put("lan/"+l.ID, &agentpb.Item{Value: &agentpb.Item_Lan{Lan: toLAN(l, device)}})
+		}
+	}
+}
+
+// lanOf returns the LAN of a local network interface as this host reaches it. It names no device unless the LAN is granted
+// to the interface's account, so a revocation disconnects running guests.
+func (a *assigner) lanOf(n *model.Interface) *agentpb.LAN {
+	l, h := store.LANs.Get(a.r, n.LAN), store.Hosts.Get(a.r, a.host)
+	switch {
+	case l == nil:
+		return &agentpb.LAN{Id: n.LAN, Name: n.LAN}
+	case h == nil || !l.GrantedTo(n.Owned):
+		return toLAN(l, "")
+	}
+	return toLAN(l, l.DeviceOn(h))
+}
+
+func toLAN(l *model.LAN, device string) *agentpb.LAN {
+	return &agentpb.LAN{Id: l.ID, Name: l.Name, Device: device, Vlan: int32(l.VLAN)}
+}
+
+func fromLANStatuses(statuses []*agentpb.LANStatus) (out []lifecycle.LANReport) {
+	for _, s := range statuses {
+		out = append(out, lifecycle.LANReport{ID: s.Id, Problem: s.Problem, Warning: s.Warning})
+	}
+	return out
+}

@@ -1,0 +1,73 @@
+package ec2
+
+import (
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// lan returns the ID of the LAN that the interface joins, or "" if it is in the VPC.
+func (n *nic) lan() string {
+	if n.subnet == nil {
+		return "" // a default subnet
+	}
+	return n.subnet.LANAt(n.index)
+}
+
+// checkLAN returns an error if the interface would join a LAN and may not.
+func (n *nic) checkLAN(c *action.Call) error {
+	if n.lan() == "" {
+		return nil
+	}
+	if ptr.Val(n.public) || n.existing != nil && len(n.existing.PublicIPs()) > 0 {
+		return vpc.NoPublicAddressOnLAN()
+	}
+	_, err := vpc.RequireGrant(c, n.lan())
+	return err
+}
+
+// requireLANs restricts a launch to the hosts that have the LANs of its interfaces.
+func (l *launch) requireLANs(request *scheduler.Request) {
+	for _, n := range l.nics {
+		if id := n.lan(); id != "" {
+			request.LANs = append(request.LANs, id)
+		}
+	}
+	if request.LANs != nil {
+		request.Features = append(request.Features, model.FeatureLAN)
+	}
+}
+
+// requireLANsToStart restricts a start to the hosts that have the instance's LANs. It fails if a grant was revoked.
+func requireLANsToStart(c *action.Call, i *model.Instance, request *scheduler.Request) error {
+	for _, n := range lifecycle.LocalInterfaces(c, i) {
+		if _, err := vpc.RequireGrant(c, n.LAN); err != nil {
+			return err
+		}
+	}
+	lifecycle.RequireLANs(c, i, request)
+	return nil
+}
+
+// noLAN is the error for a request that failed because the suitable hosts lack one of its LANs.
+func noLAN(r store.Reader, request scheduler.Request) error {
+	return apierr.New("Unsupported", "The requested configuration is currently not supported: no suitable host in the Availability Zone (%s) "+
+		"has %s. The operator can see why with `mica lan ls`.", strings.Join(request.Zones, ", "), lifecycle.NameLANs(r, request.LANs))
+}
+
+// outpost returns the Outpost ARN of the instance's first interface that is on a LAN, or "" if it has none.
+func (i *instanceRow) outpost() string {
+	for eni := range i.interfaces() {
+		if eni.LAN != "" {
+			return vpc.OutpostOf(i.r, eni)
+		}
+	}
+	return ""
+}
