@@ -48,6 +48,11 @@ type instance struct {
 		Volume  string `xml:"ebs>volumeId"`
 		Deleted bool   `xml:"ebs>deleteOnTermination"`
 	} `xml:"blockDeviceMapping>item"`
+	Interfaces []struct {
+		MAC    string `xml:"macAddress"`
+		Subnet string `xml:"subnetId"`
+		Index  int    `xml:"attachment>deviceIndex"`
+	} `xml:"networkInterfaceSet>item"`
 }
 
 func (i *instance) name() string { return i.Tags.get("Name") }

@@ -43,6 +43,8 @@ func launchCommand() *cobra.Command {
 	c.Flags().StringVar(&f.userData, "user-data", "", "`file` with a script or cloud-config for the first boot, or - for standard input; also --cloud-init")
 	c.Flags().StringVar(&f.sshKey, "ssh-key", "", "SSH key `file` (default: ~/.ssh/id_ed25519 or ~/.ssh/id_rsa)")
 	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
+	c.Flags().StringVar(&f.lan, "lan", "", "`name` of a LAN on which the instance gets a second interface")
+	c.Flags().BoolVar(&f.lanOnly, "lan-only", false, "with --lan: no interface in the VPC, and so no SSH key or user data; for appliances")
 	c.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		if name == "cloud-init" {
 			return "user-data"
@@ -71,8 +73,10 @@ func runLaunch(cmd *cobra.Command, f *launchFlags, image, name string) (err erro
 	if l.launchSpec, err = f.parse(cmd, name); err != nil {
 		return err
 	}
-	if l.key, err = launchKey(cmd, f.sshKey); err != nil {
-		return err
+	if !l.lan.only {
+		if l.key, err = launchKey(cmd, f.sshKey); err != nil {
+			return err
+		}
 	}
 	if l.client, err = newAWSClient(cmd); err != nil {
 		if l.client, err = startFirstCloud(cmd, err); err != nil {
@@ -104,6 +108,9 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 			return err
 		}
 		l.vpc = out.VPC
+	}
+	if err := l.findLAN(ctx); err != nil {
+		return err
 	}
 	if l.image, err = l.chooseImage(ctx, image); err != nil {
 		return err
@@ -158,13 +165,12 @@ func (l *launch) create(ctx context.Context) (*instance, error) {
 	// Ctrl-C does not interrupt these calls, because their responses say what has to be removed.
 	calls, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
 	defer cancel()
-	keyName, err := l.importKey(calls)
-	if err != nil {
-		return nil, fmt.Errorf("cannot import your SSH key: %w", err)
+	if err := l.chooseLANSubnet(calls); err != nil {
+		return nil, err
 	}
-	group, err := l.createGroup(calls)
+	keyName, group, err := l.createAccess(calls)
 	if err != nil {
-		return nil, fmt.Errorf("cannot create the instance's security group: %w", err)
+		return nil, err
 	}
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
@@ -178,6 +184,20 @@ func (l *launch) create(ctx context.Context) (*instance, error) {
 	}
 	fmt.Fprintf(l.cmd.ErrOrStderr(), "Waiting for %s to start...\n", i.ID)
 	return l.client.awaitInstance(ctx, i, "running", "pending")
+}
+
+// createAccess returns the instance's key pair and security group. An instance that is only on a LAN has no use for either.
+func (l *launch) createAccess(ctx context.Context) (keyName, group string, err error) {
+	if l.lan.only {
+		return "", "", nil
+	}
+	if keyName, err = l.importKey(ctx); err != nil {
+		return "", "", fmt.Errorf("cannot import your SSH key: %w", err)
+	}
+	if group, err = l.createGroup(ctx); err != nil {
+		return "", "", fmt.Errorf("cannot create the instance's security group: %w", err)
+	}
+	return keyName, group, nil
 }
 
 // importKey returns the name of the key pair with the user's key, and imports the key if necessary.
@@ -239,9 +259,10 @@ func (l *launch) createGroup(ctx context.Context) (string, error) {
 func (l *launch) runInstance(ctx context.Context, keyName, group string) (*instance, error) {
 	params := []string{
 		"ImageId", l.image.ID, "InstanceType", l.instanceType, "MinCount", "1", "MaxCount", "1", "ClientToken", rand.Text(),
-		"KeyName", keyName, "SecurityGroupId.1", group, "SubnetId", l.subnet, "UserData", base64.StdEncoding.EncodeToString(l.userData),
+		"KeyName", keyName, "UserData", base64.StdEncoding.EncodeToString(l.userData),
 		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", l.name,
 	}
+	params = append(params, l.networkParams(group)...)
 	if l.diskGiB > 0 {
 		params = append(params, "BlockDeviceMapping.1.DeviceName", l.image.RootDevice, "BlockDeviceMapping.1.Ebs.VolumeSize", strconv.Itoa(l.diskGiB))
 	}
@@ -286,6 +307,9 @@ func (l *launch) report(i *instance, ownKey bool) error {
 		return printJSON(l.cmd, i.listed())
 	}
 	out := l.cmd.OutOrStdout()
+	if l.reportLAN(i); l.lan.only {
+		return nil
+	}
 	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP))
 	if l.image.Platform == platformWindows {
 		l.reportWindows(i)

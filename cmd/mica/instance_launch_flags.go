@@ -21,6 +21,8 @@ type launchFlags struct {
 	memory, disk, open       string
 	instanceType, arch       string
 	userData, sshKey, subnet string
+	lan                      string
+	lanOnly                  bool
 }
 
 // launchSpec is a launch whose flags have been checked.
@@ -33,6 +35,7 @@ type launchSpec struct {
 	ports           []portRange
 	userData        []byte
 	subnet          string
+	lan             launchLAN
 }
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
@@ -54,6 +57,9 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 		if s.diskGiB, err = parseDiskGiB(f.disk); err != nil {
 			return s, fmt.Errorf("--disk: %w", err)
 		}
+	}
+	if s.lan, err = f.parseLAN(cmd.Flags().Changed); err != nil {
+		return s, err
 	}
 	if s.ports, err = parsePorts(f.open); err != nil {
 		return s, fmt.Errorf("--open: %w", err)
