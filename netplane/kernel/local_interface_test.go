@@ -97,17 +97,21 @@ func (h *homeLAN) awaitPings(from *guest, addresses ...string) {
 func (h *homeLAN) mdns(from, to *guest, group string) {
 	h.t.Helper()
 	address := net.UDPAddrFromAddrPort(netip.MustParseAddrPort(group))
+	network := "udp6"
+	if address.IP.To4() != nil {
+		network = "udp4"
+	}
 	var listener, sender *net.UDPConn
 	to.in(func() {
 		eth0, err := net.InterfaceByName("eth0")
 		must(h.t, err)
-		listener, err = net.ListenMulticastUDP("udp", eth0, address)
+		listener, err = net.ListenMulticastUDP(network, eth0, address)
 		must(h.t, err)
 	})
 	defer listener.Close()
 	from.in(func() {
 		var err error
-		sender, err = net.ListenUDP("udp", nil)
+		sender, err = net.ListenUDP(network, nil)
 		must(h.t, err)
 	})
 	defer sender.Close()
@@ -195,7 +199,7 @@ func TestLocalInterfaceInABridge(t *testing.T) {
 	const state = "ip -br link show type veth; cat /sys/class/net/br0/address; iptables -S; ip6tables -S"
 	before := h.sh(h.machine, state)
 	router, other := h.join(1, "11", "br0"), h.join(2, "12", "br0")
-	h.awaitPings(router, "203.0.113.1", "2001:db8::1")
+	h.awaitPings(router, "203.0.113.1", "2001:db8::1", "203.0.113.2")
 	if got := h.passes(router, mac(1)); got != "" {
 		t.Errorf("these frames reached the LAN: %s", got)
 	}
@@ -216,9 +220,20 @@ func TestLocalInterfaceInABridge(t *testing.T) {
 	if h.pings(router, "203.0.113.1") {
 		t.Error("the guest still uses another MAC address")
 	}
+	h.local = nil
+	h.applyLANs()
 	if after := h.sh(h.machine, state); after != before {
 		t.Errorf("the host was:\n%s\nand is:\n%s", before, after)
 	}
+}
+
+// Packets that reach a macvlan through a bridge of the host still carry br_netfilter's state: see plan's lanSysctls.
+func TestLocalInterfaceAboveABridge(t *testing.T) {
+	h := newHomeLAN(t)
+	h.sh(h.machine, "ip link add br0 up type bridge", "ip link add upper link br0 up type macvlan mode bridge",
+		"ip link del lan0", "ip link add lan0 index 900 up master br0 type veth peer name eth0 netns "+h.router.name)
+	h.configure(h.router, "1")
+	h.awaitPings(h.join(1, "11", "upper"), "203.0.113.1", "2001:db8::1")
 }
 
 // TestLocalInterfaceInAVLAN checks the tag on the wire. Where the kernel has no VLANs, it checks that the host says so.

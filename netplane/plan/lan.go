@@ -78,7 +78,7 @@ func BuildLANs(prefix string, interfaces []LANInterface, links HostLinks) LANNam
 			Bridge: Link{Name: "br-" + tail(i.ID, 11), Kind: KindBridge, MAC: lanMAC(0xfa, i.ID), MTU: 1500},
 		}
 		out.connect(&p, prefix, i, links)
-		rules = append(rules, p.filter()...)
+		rules = append(rules, p.filter(i.SourceDestCheck)...)
 		out.Ports = append(out.Ports, p)
 	}
 	out.Bridge = []Table{{Name: "filter", Chains: []Chain{
@@ -101,7 +101,7 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 		return
 	}
 	p.Device, p.Bridge.MTU = device, device.MTU
-	if device.Kind == KindBridge && !needsVLAN && !i.SourceDestCheck {
+	if device.Kind == KindBridge && !needsVLAN {
 		// A bridge without a fixed MAC address takes the lowest of its ports, so the peer's address is high.
 		p.Uplink = Link{
 			Name: "ve-" + tail(i.ID, 11), Kind: KindVeth, MTU: device.MTU,
@@ -121,11 +121,11 @@ func (n *LANNamespace) connect(p *LANPort, prefix string, i LANInterface, links 
 }
 
 // filter returns the ebtables rules for the frames that the guest sends.
-func (p *LANPort) filter() []string {
+func (p *LANPort) filter(sourceDestCheck bool) []string {
 	// A switch with BPDU guard would turn off the host's port. The second address is that of per-VLAN spanning tree.
 	matches := []string{"-d BGA", "-d 01:00:0c:cc:cc:cd"}
-	if p.Uplink.Kind != KindVeth {
-		// A macvlan sends whatever it is given. On a trunk, a tagged frame would enter another VLAN.
+	if sourceDestCheck || p.Uplink.Kind != KindVeth {
+		// An uplink sends whatever it is given. On a trunk, a tagged frame would enter another VLAN.
 		matches = append(matches, "-s ! "+p.MAC.String(), "-p 0x8100", "-p 0x88a8", "-p 0x9100")
 	}
 	var rules []string
@@ -138,8 +138,10 @@ func (p *LANPort) filter() []string {
 // lanSysctls keep the namespace itself off the LANs. Its bridges still pass IPv6.
 func lanSysctls() []Sysctl {
 	return []Sysctl{
-		{Path: "net/bridge/bridge-nf-call-iptables", Value: "0"},
-		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "0"},
+		// The namespace has no iptables rules. However, a packet that reaches a macvlan through a bridge of the host keeps
+		// br_netfilter's state, which names a device of the host. The kernel drops it unless br_netfilter renews that state.
+		{Path: "net/bridge/bridge-nf-call-iptables", Value: "1"},
+		{Path: "net/bridge/bridge-nf-call-ip6tables", Value: "1"},
 		{Path: "net/bridge/bridge-nf-call-arptables", Value: "0"},
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
