@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -168,10 +169,8 @@ func printLANs(cmd *cobra.Command, all []adminapi.LANView) {
 	var notes []string
 	for _, l := range all {
 		devices, accounts, vlan := []string{cmp.Or(l.Device, adminapi.NoDevice)}, []string{}, "-"
-		for _, h := range l.Hosts {
-			if h.Device != l.Device {
-				devices = append(devices, printable(h.Name)+"="+h.Device)
-			}
+		for _, host := range slices.Sorted(maps.Keys(l.HostDevices)) {
+			devices = append(devices, printable(host)+"="+l.HostDevices[host])
 		}
 		for _, a := range l.Accounts {
 			accounts = append(accounts, a.Name)

@@ -43,13 +43,15 @@ const (
 
 // LANView is a LAN with its state on the hosts.
 type LANView struct {
-	Name     string       `json:"name"`
-	ID       string       `json:"id"`
-	ARN      string       `json:"outpost_arn"`
-	Region   string       `json:"region"`
-	Device   string       `json:"device"`
-	VLAN     int          `json:"vlan"`
-	Accounts []LANAccount `json:"accounts"`
+	Name   string `json:"name"`
+	ID     string `json:"id"`
+	ARN    string `json:"outpost_arn"`
+	Region string `json:"region"`
+	Device string `json:"device"`
+	// HostDevices has the exceptions to Device by host name, each a device name or NoDevice.
+	HostDevices map[string]string `json:"host_devices"`
+	VLAN        int               `json:"vlan"`
+	Accounts    []LANAccount      `json:"accounts"`
 	// Instances have an interface on the LAN, whether they are running or stopped.
 	Instances []string `json:"instances"`
 	// Hosts are those that have a device for the LAN.
@@ -95,7 +97,7 @@ func (a *API) lans(r *http.Request) (any, error) {
 func lanView(r store.Reader, l *model.LAN) LANView {
 	out := LANView{
 		Name: l.Name, ID: l.ID, ARN: l.ARN(), Region: l.Region, Device: l.Device, VLAN: l.VLAN,
-		Accounts: []LANAccount{}, Instances: instancesOnLAN(r, l.ID), Hosts: []LANHost{},
+		HostDevices: map[string]string{}, Accounts: []LANAccount{}, Instances: instancesOnLAN(r, l.ID), Hosts: []LANHost{},
 	}
 	for _, id := range l.Accounts {
 		account := LANAccount{ID: id, Name: id}
@@ -106,6 +108,9 @@ func lanView(r store.Reader, l *model.LAN) LANView {
 	}
 	hosts := slices.Collect(store.Hosts.Prefix(r, "zone", store.Key(l.Region, "")))
 	for _, h := range hosts {
+		if device, listed := l.HostDevices[h.ID]; listed {
+			out.HostDevices[h.Name] = cmp.Or(device, NoDevice)
+		}
 		if l.DeviceOn(h) == "" {
 			continue
 		}

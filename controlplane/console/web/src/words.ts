@@ -137,6 +137,7 @@ export const words = {
       "/network/vpcs": ["Create a VPC", "wizard subnet route gateway nat"],
       "/network/rules": ["Open a port", "firewall rules security group acl"],
       "/network/addresses": ["Allocate an Elastic IP", "public address associate release"],
+      "/network/lans": ["Connect instances to your LAN", "vlan home dhcp mdns outpost bridge"],
       "/storage": ["Snapshot or delete a volume", "disk backup"],
       "/scaling": ["Create a load balancer or Auto Scaling group", "resize listener target health spot"],
       "/monitoring": ["Create or mute an alarm", "metrics dashboard graph notification topic email webhook"],

@@ -29,6 +29,10 @@ export interface Instance {
   readonly windows: boolean;
   readonly vpc: string;
   readonly subnet: string;
+  /** The ARN of the LAN that the instance is on, or empty. */
+  readonly outpost: string;
+  /** Its only interface is on that LAN. */
+  readonly lanOnly: boolean;
   readonly groups: readonly string[];
   readonly volumes: readonly { readonly id: string; readonly device: string; readonly goes: boolean }[];
   readonly since: Date;
@@ -94,6 +98,8 @@ export function instanceOf(n: Node, region: string): Instance {
     windows: n.text("platform") === "windows",
     vpc: n.text("vpcId"),
     subnet: n.text("subnetId"),
+    outpost: n.text("outpostArn"),
+    lanOnly: n.text("outpostArn") !== "" && n.list("networkInterfaceSet").length === 1,
     groups: n.list("groupSet").map((g) => g.text("groupId")),
     volumes: n.list("blockDeviceMapping").map((v) => ({ id: v.text("ebs", "volumeId"), device: v.text("deviceName"), goes: v.text("ebs", "deleteOnTermination") === "true" })),
     since: n.time("launchTime") ?? new Date(0),

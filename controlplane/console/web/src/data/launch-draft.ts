@@ -23,6 +23,9 @@ export interface Draft extends TypedSize {
   /** GiB of the root volume. Empty is the image's size. */
   readonly disk: string;
   readonly subnet: string;
+  /** The ARN of a LAN, or empty. */
+  readonly lan: string;
+  readonly lanOnly: boolean;
   readonly groups: readonly string[];
   readonly ownGroup: boolean;
   readonly ssh: boolean;
@@ -33,7 +36,7 @@ export interface Draft extends TypedSize {
 
 export const emptyDraft: Draft = {
   name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "t3.micro", vcpus: "2", memory: "1", disk: "",
-  subnet: "", groups: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
+  subnet: "", lan: "", lanOnly: false, groups: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
 };
 
 /** An offer, the values to start with, and remarks about those values. */
@@ -83,7 +86,8 @@ async function startLike(id: string): Promise<Start> {
   const size = offer.sizes.find((s) => s.name === i.type);
   const name = i.name === "" ? "" : (namesOf(numberingOf(i.name), 1)[0] ?? "");
   const key = i.key === "" || offer.keys.includes(i.key) ? i.key : newKey;
-  const copied = { name, key, data, disk, subnet: i.subnet, profile: profileIn(described), ...groupsLike(i, offer), ...(size && typedSize(size)) };
+  const network = { subnet: i.subnet, lan: i.outpost, lanOnly: i.lanOnly, ...groupsLike(i, offer) };
+  const copied = { name, key, data, disk, profile: profileIn(described), ...network, ...(size && typedSize(size)) };
   return { offer, notes, values: { ...values, ...copied } };
 }
 

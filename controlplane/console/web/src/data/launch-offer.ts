@@ -2,6 +2,7 @@
 import { ec2, type Node } from "./api.ts";
 import { offeredArchitectures } from "./architectures.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
+import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
 import { listSizes, type Needs, type Size } from "./sizes.ts";
 
@@ -22,6 +23,9 @@ export interface Subnet {
   readonly vpc: string;
   readonly isDefault: boolean;
   readonly publicAddresses: boolean;
+  /** The ARN of the subnet's LAN, and the device index at which its interfaces are on that LAN. Both can be empty. */
+  readonly outpost: string;
+  readonly localIndex: string;
 }
 
 /** An inbound rule. `source` is an IPv4 range, or the ID of a security group or prefix list. */
@@ -44,6 +48,7 @@ export interface Offer {
   readonly keys: readonly string[];
   readonly subnets: readonly Subnet[];
   readonly groups: readonly Group[];
+  readonly lans: readonly LAN[];
   /** An error if the profiles cannot be listed. That does not prevent a launch. */
   readonly profiles: readonly Profile[] | Error;
 }
@@ -59,6 +64,7 @@ const imageOf = (n: Node): Image => ({
 const subnetOf = (n: Node): Subnet => ({
   id: n.text("subnetId"), name: n.tags()["Name"] ?? n.text("cidrBlock"), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
   isDefault: n.text("defaultForAz") === "true", publicAddresses: n.text("mapPublicIpOnLaunch") === "true",
+  outpost: n.text("outpostArn"), localIndex: n.text("enableLniAtDeviceIndex"),
 });
 
 function inboundOf(permission: Node): Inbound[] {
@@ -75,6 +81,7 @@ const groupOf = (n: Node): Group => ({
 
 /** Loads a region's offer. Images that are snapshots of an instance are left out, except for the image `wanted`. */
 export async function offerOf(region: string, wanted: string): Promise<Offer> {
+  const lans = grantedLANs(region).catch(() => []); // a policy need not allow this, and an older server does not know it
   const [images, sizes, keys, subnets, groups, profiles, architectures] = await Promise.all([
     ec2(region, "DescribeImages"), listSizes(region), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"),
     ec2(region, "DescribeSecurityGroups"), listProfiles(region).catch((e: unknown) => e as Error), offeredArchitectures(region),
@@ -83,6 +90,7 @@ export async function offerOf(region: string, wanted: string): Promise<Offer> {
   return {
     region, sizes, profiles, architectures,
     images: images.list("imagesSet").filter(listed).sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map(imageOf),
+    lans: await lans,
     keys: keys.list("keySet").map((k) => k.text("keyName")),
     subnets: subnets.list("subnetSet").map(subnetOf),
     groups: groups.list("securityGroupInfo").map(groupOf),

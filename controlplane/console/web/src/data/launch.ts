@@ -1,4 +1,5 @@
 /** Turns the launch form's draft into a request, and sends it. */
+import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { about, ec2, messageOf, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
@@ -6,6 +7,7 @@ import { createGroup, discardGroup } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
 import { createKeyPair, createRSAKeyPair, importKeyPair } from "./keypairs.ts";
+import { lanInterfaces, lanOrderOf } from "./lans.ts";
 import { newKey, pastedKey, type Draft } from "./launch-draft.ts";
 import { anywhere, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
@@ -39,6 +41,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
   const size = sizeFor(d, offer.sizes, needsOf(d, offer));
   const ports = d.ownGroup ? parsePorts(`${d.ssh ? portSpec(sshPort) : ""}, ${d.ports}`) : [];
   const addsKey = d.key === newKey || d.key === pastedKey;
+  const lan = lanOrderOf(d, offer, subnetOf(d, offer));
   const order: Order = {
     name, count, image: d.image || "ami-...", subnet: d.subnet, profile: d.profile, data: d.data,
     type: size instanceof Error ? "..." : size.name,
@@ -47,7 +50,9 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports } : null,
     root: { device: offer.images.find((i) => i.id === d.image)?.rootDevice ?? "", size: Number(d.disk) || 0 },
+    lan, ...(lan?.only === true ? { groups: [], newGroup: null } : {}),
   };
+  if (lan?.subnet === "") return { order, size: size instanceof Error ? null : size, invalid: new Error(lanWords.launch.needsSubnet(lan.name)) };
   return { order, size: size instanceof Error ? null : size, invalid: size instanceof Error ? size : ports instanceof Error ? ports : null };
 }
 
@@ -55,8 +60,9 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
 export function paramsOf(o: Order): Params {
   const nameTag = { "TagSpecification.1.ResourceType": "instance", "TagSpecification.1.Tag.1.Key": "Name", "TagSpecification.1.Tag.1.Value": o.name };
   return {
-    ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count, SecurityGroupId: o.groups,
-    KeyName: o.key || undefined, SubnetId: o.subnet || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: base64(o.data) || undefined,
+    ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count,
+    ...(o.lan === null ? { SecurityGroupId: o.groups, SubnetId: o.subnet || undefined } : lanInterfaces(o.lan, o.subnet, o.groups)),
+    KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: base64(o.data) || undefined,
     ...(o.root.size === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": o.root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size }),
     ...(o.name === "" ? {} : nameTag),
   };
@@ -107,7 +113,7 @@ export class Launcher {
   }
 
   private async run(region: string, o: Order, groups: readonly string[]): Promise<string[]> {
-    const reservation = await ec2(region, "RunInstances", { ...paramsOf(o), SecurityGroupId: groups, ClientToken: this.token });
+    const reservation = await ec2(region, "RunInstances", { ...paramsOf({ ...o, groups }), ClientToken: this.token });
     return reservation.list("instancesSet").map((i) => i.text("instanceId"));
   }
 
@@ -145,8 +151,13 @@ export async function saveTemplate(region: string, name: string, o: Order): Prom
   await ec2(region, "CreateLaunchTemplate", { LaunchTemplateName: name, ...Object.fromEntries(data) });
 }
 
-/** Says who the security groups of a launch admit. */
+/** Says who can connect to the instances of a launch. */
 export function whoReaches(d: Draft, offer: Offer, o: Order): string {
+  if (o.lan === null) return whoGroupsAdmit(d, offer, o);
+  return o.lan.only ? lanWords.launch.open(o.lan.name) : `${whoGroupsAdmit(d, offer, o)} ${lanWords.launch.open(o.lan.name)}`;
+}
+
+function whoGroupsAdmit(d: Draft, offer: Offer, o: Order): string {
   const subnet = subnetOf(d, offer), usesDefault = o.newGroup === null && o.groups.length === 0;
   const groups = offer.groups.filter((g) => (usesDefault ? g.vpc === subnet?.vpc && g.name === "default" : o.groups.includes(g.id)));
   const bySource = new Map<string, Set<string>>();

@@ -1,5 +1,6 @@
 /** A launch as the tools write it. */
 import { groupDescription } from "./groups.ts";
+import type { LANOrder } from "./lans.ts";
 import type { Numbering } from "./numbering.ts";
 import { portText, type Ports } from "./ports.ts";
 
@@ -9,6 +10,7 @@ export interface Order {
   readonly count: number;
   readonly key: string;
   readonly subnet: string;
+  readonly lan: LANOrder | null;
   readonly groups: readonly string[];
   /** The security group to create first, if any. */
   readonly newGroup: { readonly name: string; readonly vpc: string; readonly ports: readonly Ports[] } | null;
@@ -56,13 +58,38 @@ const pyGroup = ({ newGroup: g }: Order): string => (g === null ? "" : lines("",
 
 const hasGroups = (o: Order): boolean => o.newGroup !== null || o.groups.length > 0;
 
+type Members = readonly (string | false)[];
+
+/** Writes the interfaces of a launch on a LAN. `primary` has the members for the VPC's interface. */
+function interfaces(lan: LANOrder, primary: Members, write: (members: Members, index: number, subnet: string) => string): string[] {
+  const local = write([], lan.only ? 0 : 1, lan.subnet || "subnet-...");
+  return lan.only ? [local] : [write(primary, 0, ""), local];
+}
+
+const shellInterfaces = (o: Order, lan: LANOrder): string => interfaces(
+  lan, [o.subnet !== "" && `SubnetId=${o.subnet}`, hasGroups(o) && `Groups=${groupIDs(o, '"$group"', quoted).join(",")}`],
+  (members, index, subnet) => lines(",", [`DeviceIndex=${index}`, subnet !== "" && `SubnetId=${subnet}`, ...members]),
+).join(" \\\n    ");
+
+const pyInterfaces = (o: Order, lan: LANOrder): string => interfaces(
+  lan, [o.subnet !== "" && `"SubnetId": ${py(o.subnet)}`, hasGroups(o) && `"Groups": [${groupIDs(o, "group", py).join(", ")}]`],
+  (members, index, subnet) => `{${lines(", ", [`"DeviceIndex": ${index}`, subnet !== "" && `"SubnetId": ${py(subnet)}`, ...members])}}`,
+).join(",\n    ");
+
+/** aws_instance cannot create a second interface at launch, so Terraform launches from a template. */
+const hclTemplate = (o: Order): string => (o.lan === null ? "" : `resource "aws_launch_template" "this" {\n  ${interfaces(
+  o.lan, [o.subnet !== "" && `subnet_id = ${hcl(o.subnet)}`, hasGroups(o) && `security_groups = [${groupIDs(o, "aws_security_group.this.id", hcl).join(", ")}]`],
+  (members, index, subnet) => `${lines("\n    ", ["network_interfaces {", `device_index = ${index}`, subnet !== "" && `subnet_id = ${hcl(subnet)}`, ...members])}\n  }`,
+).join("\n  ")}\n}\n`);
+
 function shellLaunch(o: Order): string {
   const run = lines(" \\\n  ", [
     "aws ec2 run-instances", `--image-id ${o.image}`, `--instance-type ${o.type}`,
     o.count > 1 && `--count ${o.count}`,
     o.key !== "" && `--key-name ${quoted(o.key)}`,
-    o.subnet !== "" && `--subnet-id ${o.subnet}`,
-    hasGroups(o) && `--security-group-ids ${groupIDs(o, '"$group"', quoted).join(" ")}`,
+    o.lan !== null && `--network-interfaces ${shellInterfaces(o, o.lan)}`,
+    o.lan === null && o.subnet !== "" && `--subnet-id ${o.subnet}`,
+    o.lan === null && hasGroups(o) && `--security-group-ids ${groupIDs(o, '"$group"', quoted).join(" ")}`,
     o.profile !== "" && `--iam-instance-profile ${quoted(py({ Name: o.profile }))}`,
     o.root.size > 0 && `--block-device-mappings ${quoted(disks(o))}`,
     o.data !== "" && `--user-data ${quoted(o.data)}`,
@@ -81,8 +108,9 @@ function hclLaunch(o: Order): string {
     o.count > 1 && `count = ${o.count}`,
     `ami = ${hcl(o.image)}`, `instance_type = ${hcl(o.type)}`,
     o.key !== "" && `key_name = ${hcl(o.key)}`,
-    o.subnet !== "" && `subnet_id = ${hcl(o.subnet)}`,
-    hasGroups(o) && `vpc_security_group_ids = [${groupIDs(o, "aws_security_group.this.id", hcl).join(", ")}]`,
+    o.lan !== null && "launch_template { id = aws_launch_template.this.id }",
+    o.lan === null && o.subnet !== "" && `subnet_id = ${hcl(o.subnet)}`,
+    o.lan === null && hasGroups(o) && `vpc_security_group_ids = [${groupIDs(o, "aws_security_group.this.id", hcl).join(", ")}]`,
     o.profile !== "" && `iam_instance_profile = ${hcl(o.profile)}`,
     o.root.size > 0 && `root_block_device { volume_size = ${o.root.size} }`,
     o.data !== "" && `user_data = ${hcl(o.data)}`,
@@ -94,8 +122,9 @@ function pyLaunch(o: Order): string {
   const run = `ec2.run_instances(\n  ${lines(",\n  ", [
     `ImageId=${py(o.image)}`, `InstanceType=${py(o.type)}`, `MinCount=${o.count}, MaxCount=${o.count}`,
     o.key !== "" && `KeyName=${py(o.key)}`,
-    o.subnet !== "" && `SubnetId=${py(o.subnet)}`,
-    hasGroups(o) && `SecurityGroupIds=[${groupIDs(o, "group", py).join(", ")}]`,
+    o.lan !== null && `NetworkInterfaces=[${pyInterfaces(o, o.lan)}]`,
+    o.lan === null && o.subnet !== "" && `SubnetId=${py(o.subnet)}`,
+    o.lan === null && hasGroups(o) && `SecurityGroupIds=[${groupIDs(o, "group", py).join(", ")}]`,
     o.profile !== "" && `IamInstanceProfile=${py({ Name: o.profile })}`,
     o.root.size > 0 && `BlockDeviceMappings=${disks(o)}`,
     o.data !== "" && `UserData=${py(o.data)}`,
@@ -108,7 +137,7 @@ function pyLaunch(o: Order): string {
 
 export const tools = {
   "AWS CLI": (o: Order): string => shellGroup(o) + shellLaunch(o),
-  Terraform: (o: Order): string => hclGroup(o) + hclLaunch(o),
+  Terraform: (o: Order): string => hclGroup(o) + hclTemplate(o) + hclLaunch(o),
   boto3: (o: Order): string => pyGroup(o) + pyLaunch(o),
 };
 

@@ -10,6 +10,7 @@ import { Actions, toInstances } from "./instances.tsx";
 import { Details } from "./details.tsx";
 import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
+import { InstanceLANs } from "./instance-lans.tsx";
 import { Reach } from "./reach.tsx";
 import { Screen } from "./screen.tsx";
 import { CopyActions, Jobs, Snapshots } from "./snapshots.tsx";
@@ -35,7 +36,7 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
       <div class="head">
         <h1 class="row"><Mark is={i.state} /><span class="said">{states[i.state]}: </span><span class="cut" title={name}>{name}</span></h1>
         <span class="quiet">{i.type}{host !== undefined && <> on <a href="/hosts">{host.Name}</a></>}{i.state === "running" ? `, running for ${since(i.since)}` : `, ${states[i.state]}`}</span>
-        <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{i.address}<span class="faint">{w.inside}</span></span>
+        <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{!i.lanOnly && <>{i.address}<span class="faint">{w.inside}</span></>}</span>
         <span class="push row wrap"><CopyActions i={i} /><Actions on={[i]} gone={toInstances} /></span>
       </div>
       <Jobs i={i} />
@@ -61,7 +62,8 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
         <Graphs key={id} i={i} />
       </div>
       <div class="thirds">
-        <Reach i={i} />
+        {i.outpost !== "" && <InstanceLANs i={i} />}
+        {!i.lanOnly && <Reach i={i} />}
         <Volumes i={i} />
         <Snapshots i={i} />
         <LastStart i={i} />

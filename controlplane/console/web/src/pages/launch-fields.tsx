@@ -1,5 +1,5 @@
 /** The sections of the launch form. */
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { useCloud } from "../data/cloud.ts";
 import { newKey, pastedKey, type Draft } from "../data/launch-draft.ts";
 import type { Offer } from "../data/launch-offer.ts";
@@ -25,7 +25,7 @@ function bind({ draft, set }: Props, key: TextKey, id: string): { class: string;
   return { class: "input", id, value: draft[key], onInput: (e) => set({ [key]: e.currentTarget.value }) };
 }
 
-function Tick({ label, on, set }: { label: string; on: boolean; set: (on: boolean) => void }): VNode {
+export function Tick({ label, on, set }: { label: string; on: boolean; set: (on: boolean) => void }): VNode {
   return <label class="row"><input type="checkbox" class="check" checked={on} onChange={(e) => set(e.currentTarget.checked)} />{label}</label>;
 }
 
@@ -101,7 +101,7 @@ export function SizeFields(p: Props & { size: Size | null }): VNode {
   );
 }
 
-export function NetworkFields(p: Props): VNode {
+export function NetworkFields(p: Props & { children?: ComponentChildren }): VNode {
   const { draft, offer, set } = p;
   const vpc = subnetOf(draft, offer)?.vpc;
   return (
@@ -124,6 +124,7 @@ export function NetworkFields(p: Props): VNode {
         <Field label={w.ports}>{(id) => <input {...bind(p, "ports", id)} placeholder={w.portsExample} autocomplete="off" spellcheck={false} />}</Field>
       </>}
       <p class="why">{draft.ownGroup ? w.ownGroupHelp : w.defaultGroupHelp}</p>
+      {p.children}
     </Part>
   );
 }

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { emptyDraft, newKey, pastedKey, startFrom, startIn, type Draft, type Start } from "../data/launch-draft.ts";
-import type { Offer } from "../data/launch-offer.ts";
+import { offerOf, type Offer } from "../data/launch-offer.ts";
 import { Launcher, addKey, paramsOf, resolve, saveTemplate, whoReaches, type Resolved } from "../data/launch.ts";
 import { namesOf } from "../data/numbering.ts";
 import { tools, type Order, type Tool } from "../data/tools.ts";
@@ -14,10 +14,11 @@ import { words } from "../words.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { FirstBoot, General, NetworkFields, SizeFields } from "./launch-fields.tsx";
+import { LANFields } from "./launch-lan.tsx";
 import { Plan } from "./plan.tsx";
 
 /** The offer until a region's offer is loaded. */
-const noOffer: Offer = { region: "", images: [], architectures: [], sizes: [], keys: [], subnets: [], groups: [], profiles: [] };
+const noOffer: Offer = { region: "", images: [], architectures: [], sizes: [], keys: [], subnets: [], groups: [], lans: [], profiles: [] };
 
 const addsKey = (d: Draft): boolean => d.key === newKey || d.key === pastedKey;
 
@@ -96,6 +97,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
     setStart(s);
     set(s.values);
   }));
+  const reload = async (): Promise<void> => setStart({ notes, offer: await offerOf(offer.region, draft.image) });
   useEffect(() => load(startFrom(query)), []);
   const resolved = resolve(draft, offer, launcher.token.slice(-6)), { order } = resolved, fields = { draft, offer, set };
   const ready = !busy && draft.image !== "" && resolved.invalid === null;
@@ -126,7 +128,9 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
       {notes.map((note) => <p class="why reason">{note}</p>)}
       <form class="launch" onSubmit={submit} onKeyDown={(e) => { if (e.key === "Enter" && e.ctrlKey) e.currentTarget.requestSubmit(); }}>
         <div class="stack form">
-          <General {...fields} /><SizeFields {...fields} size={resolved.size} /><NetworkFields {...fields} /><FirstBoot {...fields} />
+          <General {...fields} /><SizeFields {...fields} size={resolved.size} />
+          <NetworkFields {...fields}><LANFields {...fields} reload={reload} /></NetworkFields>
+          <FirstBoot {...fields} />
         </div>
         <aside class="plan">
           <h2>{w.plan}</h2>

@@ -15,6 +15,7 @@ import { Gateways } from "./gateways.tsx";
 import { RouteTable, RouteTables } from "./routes.tsx";
 import { Acl, Group } from "./rules.tsx";
 import { SecurityGroups } from "./security-groups.tsx";
+import { LANs } from "./lans.tsx";
 import { Matrix } from "./matrix.tsx";
 import { Packet } from "./packet.tsx";
 import { Addresses } from "./addresses.tsx";
@@ -30,13 +31,14 @@ const written = 6, squares = 200;
 
 const paths = {
   map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
-  gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses",
+  gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", lans: "/network/lans",
 } as const;
 
 export function Network({ tab }: { tab: string }): VNode {
   if (tab === "reach") return <Page at="matrix" command="mica explain path i-... i-... --protocol tcp --port 22"><Matrix /></Page>;
   if (tab === "rules") return <Page at="groups" command="aws ec2 describe-security-groups"><SecurityGroups /></Page>;
   if (tab === "addresses") return <Page at="addresses" command="aws ec2 describe-addresses"><Addresses /></Page>;
+  if (tab === "lans") return <Page at="lans" command="aws ec2 describe-local-gateways"><LANs /></Page>;
   if (tab === "subnets") return <Page at="subnets" command="aws ec2 describe-subnets"><Subnets /></Page>;
   if (tab === "vpcs") return <Page at="vpcs" command="aws ec2 describe-vpcs"><Vpcs /></Page>;
   if (tab === "routes") return <Page at="routes" command="aws ec2 describe-route-tables"><RouteTables /></Page>;

@@ -1,0 +1,75 @@
+/** The operator's LANs. The EC2 API shows them as Outposts, each with a local gateway. */
+import { ec2, json, type Params } from "./api.ts";
+import type { Draft } from "./launch-draft.ts";
+import type { Offer, Subnet } from "./launch-offer.ts";
+import { suggestSubnetBlock } from "./vpc-create.ts";
+
+/** A LAN that is granted to the user's account. */
+export interface LAN { readonly name: string; readonly arn: string }
+
+export async function grantedLANs(region: string): Promise<LAN[]> {
+  const all = (await ec2(region, "DescribeLocalGateways")).list("localGatewaySet");
+  return all.map((n) => ({ name: n.tags()["Name"] ?? "", arn: n.text("outpostArn") })).sort((a, b) => a.name.localeCompare(b.name));
+}
+
+export interface LANHost {
+  readonly id: string;
+  readonly name: string;
+  readonly device: string;
+  readonly usable: boolean;
+  readonly problem?: string;
+  readonly warning?: string;
+}
+
+/** A LAN as the operator sees it. */
+export interface OperatedLAN {
+  readonly name: string;
+  readonly outpost_arn: string;
+  readonly region: string;
+  readonly device: string;
+  /** The exceptions to `device`, by host name. */
+  readonly host_devices: Readonly<Record<string, string>>;
+  readonly vlan: number;
+  readonly accounts: readonly { readonly id: string; readonly name: string }[];
+  readonly instances: readonly string[];
+  readonly hosts: readonly LANHost[];
+}
+
+export const operatedLANs = (): Promise<OperatedLAN[]> => json("operator/lans");
+
+/** The LAN interface of a launch. `subnet` is empty while the subnet for it does not exist. */
+export interface LANOrder extends LAN { readonly only: boolean; readonly subnet: string }
+
+const deviceIndex = (only: boolean): number => (only ? 0 : 1);
+
+/** Resolves a draft's LAN. `primary` is the chosen subnet, or any default subnet. */
+export function lanOrderOf(d: Draft, offer: Offer, primary: Subnet | undefined): LANOrder | null {
+  const lan = offer.lans.find((l) => l.arn === d.lan);
+  if (lan === undefined) return null;
+  const fits = (s: Subnet): boolean =>
+    s.outpost === lan.arn && s.localIndex === String(deviceIndex(d.lanOnly)) && s.vpc === primary?.vpc && (d.subnet === "" || s.zone === primary.zone);
+  return { ...lan, only: d.lanOnly, subnet: offer.subnets.find(fits)?.id ?? "" };
+}
+
+/** Creates the subnet for a LAN interface, as `mica launch --lan` does. Without a zone, the API chooses one that has the LAN. */
+export async function createLANSubnet(region: string, lan: LANOrder, vpc: string, zone: string | undefined): Promise<void> {
+  const created = await ec2(region, "CreateSubnet", {
+    VpcId: vpc, CidrBlock: await suggestSubnetBlock(region, vpc), AvailabilityZone: zone, OutpostArn: lan.arn,
+    "TagSpecification.1.ResourceType": "subnet", "TagSpecification.1.Tag.1.Key": "Name",
+    "TagSpecification.1.Tag.1.Value": `lan-${lan.name}${lan.only ? "-only" : ""}`,
+  });
+  const SubnetId = created.text("subnet", "subnetId");
+  try {
+    await ec2(region, "ModifySubnetAttribute", { SubnetId, EnableLniAtDeviceIndex: deviceIndex(lan.only) });
+  } catch (e) {
+    await ec2(region, "DeleteSubnet", { SubnetId }).catch(() => {}); // the first error says what is wrong
+    throw e;
+  }
+}
+
+/** The parameters of RunInstances for the interfaces of an instance on a LAN. */
+export function lanInterfaces(lan: LANOrder, subnet: string, groups: readonly string[]): Params {
+  const local = { "NetworkInterface.1.DeviceIndex": deviceIndex(lan.only), "NetworkInterface.1.SubnetId": lan.subnet };
+  if (lan.only) return local;
+  return { ...local, "NetworkInterface.2.DeviceIndex": 0, "NetworkInterface.2.SubnetId": subnet || undefined, "NetworkInterface.2.SecurityGroupId": groups };
+}

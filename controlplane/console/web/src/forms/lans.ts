@@ -1,0 +1,76 @@
+/** The operator's forms that add, edit and remove a LAN. */
+import { listUsage } from "../data/accounts.ts";
+import { done, json } from "../data/api.ts";
+import { cloud } from "../data/cloud.ts";
+import type { OperatedLAN } from "../data/lans.ts";
+import { quoted } from "../data/tools.ts";
+import type { Form, FormField, Values } from "../parts/form.ts";
+import { lanWords } from "../words/lans.ts";
+
+const w = lanWords.form;
+
+const pairs = (devices: Readonly<Record<string, string>>): string[] => Object.entries(devices).map(([host, device]) => `${host}=${device}`);
+
+const settingFields = (l?: OperatedLAN): FormField[] => [
+  { kind: "text", name: "device", label: w.device, help: w.deviceHelp, optional: true, initial: l?.device ?? "" },
+  { kind: "number", name: "vlan", label: w.vlan, help: w.vlanHelp, optional: true, min: 1, max: 4094, ...(l?.vlan ? { initial: l.vlan } : {}) },
+  { kind: "lines", name: "hosts", label: w.hosts, help: w.hostsHelp, optional: true, initial: pairs(l?.host_devices ?? {}).join("\n") },
+  {
+    kind: "several", name: "accounts", label: w.accounts, help: w.accountsHelp, optional: l !== undefined,
+    initial: l?.accounts.map((a) => a.id) ?? [cloud.session?.account ?? ""],
+    choices: async () => (await listUsage()).map((a) => ({ value: a.id, label: a.name || a.id })),
+  },
+];
+
+interface Settings { readonly device: string; readonly vlan: number; readonly host_devices: Record<string, string> }
+
+function settingsOf(v: Values): Settings {
+  const exceptions = v.text("hosts").split("\n").filter((line) => line.trim() !== "").map((line) => {
+    const [host = "", device = "", ...more] = line.split("=").map((s) => s.trim());
+    if (host === "" || device === "" || more.length > 0) throw new Error(w.badHost(line));
+    return [host, device] as const;
+  });
+  return { device: v.text("device") || "none", vlan: v.number("vlan"), host_devices: Object.fromEntries(exceptions) };
+}
+
+const flagsOf = (s: Settings): string =>
+  [`--device ${quoted(s.device)} --vlan ${s.vlan}`, ...pairs(s.host_devices).map((pair) => `--host ${quoted(pair)}`)].join(" ");
+
+export const addLANForm = (): Form => ({
+  action: w.add,
+  regional: true,
+  fields: [{ kind: "text", name: "name", label: w.name }, ...settingFields()],
+  run: async (v) => {
+    const settings = settingsOf(v), grant = v.list("accounts");
+    await json("operator/lans", "POST", { name: v.text("name"), region: v.region, ...settings, grant });
+    done({ command: `mica lan add ${quoted(v.text("name"))} --region ${v.region} ${flagsOf(settings)} --account ${grant.join(",")}` });
+  },
+});
+
+/** Sends only the grants that the user changed, so that it does not undo someone else's revocation. */
+export const editLANForm = (l: OperatedLAN): Form => ({
+  action: w.edit,
+  text: w.editText,
+  fields: settingFields(l),
+  run: async (v) => {
+    const typed = settingsOf(v), had = l.accounts.map((a) => a.id), chosen = v.list("accounts");
+    const reset = Object.fromEntries(Object.keys(l.host_devices).map((host) => [host, "default"]));
+    const settings = { ...typed, host_devices: { ...reset, ...typed.host_devices } };
+    const grant = chosen.filter((id) => !had.includes(id)), revoke = had.filter((id) => !chosen.includes(id));
+    await json(`operator/lans/${l.name}/change`, "POST", { ...settings, grant, revoke });
+    done({ command: `mica lan set ${l.name} ${flagsOf(settings)}` });
+    if (grant.length > 0) done({ command: `mica lan grant ${l.name} ${grant.join(" ")}` });
+    if (revoke.length > 0) done({ command: `mica lan revoke ${l.name} ${revoke.join(" ")}` });
+  },
+});
+
+export const removeLANForm = (l: OperatedLAN): Form => ({
+  action: w.remove,
+  danger: true,
+  text: w.removes(l.name, l.instances.length),
+  run: async () => {
+    const force = l.instances.length > 0;
+    await json(`operator/lans/${l.name}/remove?force=${force}`, "POST");
+    done({ command: `mica lan rm ${l.name}${force ? " --force" : ""}` });
+  },
+});
