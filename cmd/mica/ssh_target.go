@@ -78,6 +78,10 @@ func (c *adminClient) sshTarget(cmd *cobra.Command, e *adminapi.Explanation, tun
 	if i.State != "running" {
 		return nil, notRunning(i.ID, i.State)
 	}
+	if len(e.Interfaces) > 0 && e.Interfaces[0].LAN != "" {
+		return nil, fmt.Errorf("%s is only on a LAN, where Mica does not know its address; look up the MAC address %s in your router, "+
+			"or use `mica console`", i.ID, e.Interfaces[0].MAC)
+	}
 	t := &sshTarget{id: i.ID, user: e.LoginUser, keyName: i.KeyName, address: i.PublicIP}
 	if e.Record != nil {
 		t.started = e.Record.LaunchTime

@@ -86,7 +86,7 @@ func find(r store.Reader, id string) (end, string) {
 		return end{gateway: g}, ""
 	case strings.HasPrefix(id, "eni-"):
 		if i := store.Interfaces.Get(r, id); i != nil {
-			return end{eni: i}, ""
+			return interfaceEnd(i)
 		}
 		return end{}, "NO_SOURCE_OR_DESTINATION"
 	case strings.HasPrefix(id, "i-"):
@@ -96,12 +96,20 @@ func find(r store.Reader, id string) (end, string) {
 		}
 		if len(i.Interfaces) > 0 {
 			if eni := store.Interfaces.Get(r, i.Interfaces[0]); eni != nil {
-				return end{eni: eni}, ""
+				return interfaceEnd(eni)
 			}
 		}
 		return end{}, "UNASSOCIATED_COMPONENT"
 	}
 	return end{}, "UNSUPPORTED_COMPONENT"
+}
+
+// interfaceEnd refuses an interface that is on a LAN, because no path through a VPC leads to it.
+func interfaceEnd(i *model.Interface) (end, string) {
+	if i.LAN != "" {
+		return end{}, "UNSUPPORTED_COMPONENT"
+	}
+	return end{eni: i}, ""
 }
 
 // someone is an address that stands for the internet.

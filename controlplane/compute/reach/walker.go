@@ -136,7 +136,7 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 		return w.throughPeering(route.Target, here, subnet, origin)
 	case "eni":
 		next := store.Interfaces.Get(w.r, route.Target)
-		if next == nil || next.Instance == "" || slices.Contains(w.visited, route.Target) {
+		if next == nil || next.Instance == "" || next.LAN != "" || slices.Contains(w.visited, route.Target) {
 			return w.stop("BAD_STATE_ROUTE", here)
 		}
 		w.visited = append(w.visited, next.ID)
@@ -222,7 +222,7 @@ func (w *walker) arriveVia(vpc string, h model.Header, from *model.Subnet, origi
 		if !subnet.CIDR.Contains(h.Destination) {
 			continue
 		}
-		if i := store.Interfaces.First(w.r, "address", store.Key(subnet.ID, h.Destination.String())); i != nil {
+		if i := store.Interfaces.First(w.r, "address", store.Key(subnet.ID, h.Destination.String())); i != nil && i.LAN == "" {
 			source := ""
 			if origin != nil && slices.Contains(origin.PrivateIPs(), h.Source) {
 				source = origin.ID
