@@ -84,19 +84,16 @@ func TestLANCommands(t *testing.T) {
 	m.waitState(t, listed["db"].ID, "terminated")
 	m.waitState(t, listed["router"].ID, "terminated")
 
-	web, from := listed["web"].ID, m.busy().Name
-	to := hosts[1-slices.Index(hosts, from)]
-	operator.run("lan", "set", "home", "--host", to+"=none")
-	testkit.Wait(t, patience, to+" to report that it has no LAN", func() bool {
-		body, err := m.Admin("/v1/hosts/" + to)
+	web, host := listed["web"].ID, m.busy().Name
+	operator.run("stop", "web")
+	operator.run("lan", "set", "home", "--host", host+"=none")
+	testkit.Wait(t, patience, host+" to report that it has no LAN", func() bool {
+		body, err := m.Admin("/v1/hosts/" + host)
 		return err == nil && !strings.Contains(string(body), "op-")
 	})
-	operator.fails("it needs the LAN home", "instance", "migrate", web)
-	operator.run("lan", "set", "home", "--host", to+"=eth1")
+	operator.fails("has the LAN home", "start", "web") // its volume is on that host
+	operator.run("lan", "set", "home", "--host", host+"=eth1")
 	m.awaitLANHosts("2 of 2")
-	operator.run("instance", "migrate", web)
-
-	operator.run("stop", "web")
 	operator.run("lan", "revoke", "home", Account)
 	operator.fails("is not granted to this account", "start", "web")
 	operator.run("lan", "grant", "home", Account)

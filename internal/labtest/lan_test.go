@@ -41,6 +41,7 @@ func TestGuestOnALAN(t *testing.T) {
 
 	from := l.onlyOn(t, id)
 	to := l.other(from)
+	l.refusesMigrationWithoutLAN(t, id, to)
 	l.migrate(t, id, to)
 	testkit.Wait(t, deadline, "the guest to be only on "+to, func() bool { return l.onlyOn(t, id) == to })
 	must(t, s.say())
@@ -128,6 +129,23 @@ func (l lanLab) lease(t *testing.T, id, device string, nth int) string {
 func (l lanLab) awaitConsoleText(t *testing.T, id, text string) {
 	t.Helper()
 	testkit.Wait(t, deadline, id+" to print "+text, func() bool { return strings.Contains(l.console(t, id), text) })
+}
+
+// refusesMigrationWithoutLAN takes a host's device down for one attempt to migrate there.
+func (l lanLab) refusesMigrationWithoutLAN(t *testing.T, id, to string) {
+	t.Helper()
+	device := map[string]string{"h1": "lan0", "h2": "home0"}[to]
+	set := func(state, listed string) {
+		ip, err := l.Command(t.Context(), to, "ip", "link", "set", device, state)
+		must(t, err)
+		must(t, ip.Run())
+		testkit.Wait(t, deadline, "mica lan ls to say "+listed, func() bool { return strings.Contains(l.mica(t, "lan", "ls"), listed) })
+	}
+	set("down", "home on "+to+": "+device+" is down")
+	if _, err := l.tryMigrate(id, to); err == nil || !strings.Contains(err.Error(), "it needs the LAN home") {
+		t.Errorf("a migration to a host without the LAN returned %v", err)
+	}
+	set("up", "2 of 2")
 }
 
 // replug detaches the running guest's LAN interface, and attaches it again.
