@@ -10,6 +10,8 @@ import (
 const (
 	BootBIOS = "legacy-bios"
 	BootUEFI = "uefi"
+	// BootEither is found only for an ISO.
+	BootEither = "uefi-preferred"
 )
 
 // bootMode says how guests start from a disk that begins so: BootUEFI if it has an EFI system

@@ -38,19 +38,11 @@ var marks = []signature{
 	{"LUKS", 0, "LUKS\xba\xbe"},
 }
 
-// HybridISONote tells the user what becomes of an image with Info.HybridISO.
-const HybridISONote = "the file is a hybrid ISO, so instances boot it as their root disk. That works for a live system, " +
-	"but usually not for an installer, because instances have no CD drive."
-
-// opticalMarks identify the image of a CD or DVD. A hybrid ISO has boot code and a partition table too.
-var opticalMarks = []signature{{"ISO 9660", 32769, "CD001"}, {"UDF", 32769, "BEA01"}}
-
 // checkContents refuses a disk, of which start is the beginning, that nothing boots from:
 // a saved error page, say. It also refuses an ISO, unless it is a hybrid ISO, which boots as a disk.
 func (o Options) checkContents(start []byte) error {
 	if hasMark(start, opticalMarks) && !hasMark(start, marks) {
-		return refuse("contents", "the file is an ISO (a CD or DVD image), and Mica cannot install from it, because instances have no CD drive; "+
-			"use the system's cloud image, or install it in a virtual machine elsewhere and import that machine's disk")
+		return refuse("contents", "the disk holds a CD or DVD, which cannot boot as a disk; import the .iso file itself, without a format")
 	}
 	if hasMark(start, marks) || o.Blank && len(bytes.TrimRight(start, "\x00")) == 0 {
 		return nil

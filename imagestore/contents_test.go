@@ -25,8 +25,6 @@ func TestOnlyDisksAreImages(t *testing.T) {
 		"a digest":        {content: strings.Repeat("0123456789abcdef", 4) + "  debian.qcow2\n", want: "text/plain"},
 		"a blank disk":    {size: 1 << 20, want: "only zeros"},
 		"noise":           {content: strings.Repeat("\x01\x9c\xfe\x12\x00", 4000), want: "01 9c fe 12 00"},
-		"an ISO":          {content: strings.Repeat("\x00", 32768) + "\x01CD001", size: 1 << 20, want: "no CD drive"},
-		"a hybrid ISO":    {content: strings.Repeat("\x90", 510) + "\x55\xaa" + strings.Repeat("\x00", 32256) + "\x01CD001", size: 1 << 20},
 		"a GPT":           {size: 8 << 20, make: []string{"sh", "-c", `echo 'label: gpt' | sfdisk -q "$0"`}},
 		"an MBR":          {size: 8 << 20, make: []string{"sh", "-c", `printf 'label: dos\n2048,,L\n' | sfdisk -q "$0"`}},
 		"a file system":   {size: 8 << 20, make: []string{"mke2fs", "-q", "-t", "ext4"}},
@@ -53,8 +51,8 @@ func TestOnlyDisksAreImages(t *testing.T) {
 				switch {
 				case c.want == "" && err != nil:
 					t.Errorf("%s: %v", file, err)
-				case info.HybridISO != (name == "a hybrid ISO"):
-					t.Errorf("%s: HybridISO is %t", file, info.HybridISO)
+				case info.ISO:
+					t.Errorf("%s was taken for an ISO", file)
 				case c.want != "" && (!is || refused.Rule != "contents" || !strings.Contains(refused.Reason, c.want)):
 					t.Errorf("%s: got %v, want a refusal with %s", file, err, c.want)
 				}

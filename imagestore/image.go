@@ -21,8 +21,8 @@ type Info struct {
 	VirtualSize int64      // bytes that a guest sees
 	FileSize    int64      // bytes of the file
 	Appliance   *Appliance // of an OVA with a descriptor; Import alone fills it in
-	BootMode    string     // BootBIOS or BootUEFI; Import alone fills it in, where the image is to be bootable
-	HybridISO   bool       // it is an ISO that also boots as a disk; filled in like BootMode
+	BootMode    string     // BootBIOS, BootUEFI or BootEither; Import alone fills it in, for an ISO or a bootable image
+	ISO         bool       // it is a CD or DVD, and not a disk; filled in like BootMode
 }
 
 // Get describes the image with the digest, or returns ErrNotFound.

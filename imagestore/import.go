@@ -159,7 +159,7 @@ func (d *Disk) keep() (Info, error) {
 		info = &made
 	}
 	out := *info
-	out.Source, out.BootMode, out.HybridISO = d.Source, d.BootMode, d.HybridISO
+	out.Source, out.BootMode, out.ISO = d.Source, d.BootMode, d.ISO
 	out.Appliance = d.Appliance
 	return out, d.keepData()
 }
@@ -192,7 +192,11 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	if err != nil {
 		return nil, err
 	}
-	if opt.Format != "" && opt.Format != format {
+	iso, err := isISO(disk, format, opt.Format)
+	if err != nil {
+		return nil, err
+	}
+	if opt.Format != "" && opt.Format != format && !iso {
 		return nil, refuse("format", "expected a %s image, but the file is %s; omit the format to detect it automatically", opt.Format, format)
 	}
 	if format == FormatQcow2 {
@@ -201,7 +205,10 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 	if err := checkForeign(disk, disk.size, format, opt.MaxVirtual); err != nil {
 		return nil, err
 	}
-	mode, iso := "", false
+	mode := ""
+	if iso { // it need not boot: it can hold drivers
+		opt.Bootable, mode = false, isoBootMode(disk)
+	}
 	if format == FormatRaw && opt.Bootable {
 		start, err := rawStart(disk)
 		if err != nil {
@@ -210,7 +217,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		if err := opt.checkContents(start); err != nil {
 			return nil, err
 		}
-		opt.Bootable, mode, iso = false, bootMode(start), hasMark(start, opticalMarks) // it is no other disk as qcow2
+		opt.Bootable, mode = false, bootMode(start) // it is no other disk as qcow2
 	}
 	converted, err := s.convert(ctx, disk.File, format)
 	if err != nil {
@@ -221,7 +228,7 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		converted.discard()
 		return nil, err
 	}
-	out.BootMode, out.HybridISO = cmp.Or(out.BootMode, mode), out.HybridISO || iso
+	out.BootMode, out.ISO = cmp.Or(out.BootMode, mode), iso
 	return out, nil
 }
 
@@ -252,7 +259,7 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 		if err := opt.checkContents(start); err != nil {
 			return nil, err
 		}
-		out.BootMode, out.HybridISO = bootMode(start), hasMark(start, opticalMarks)
+		out.BootMode = bootMode(start)
 	}
 	return out, nil
 }

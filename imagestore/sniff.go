@@ -17,10 +17,11 @@ const (
 	FormatVHD   Format = "vhd"  // fixed or dynamic
 	FormatVHDX  Format = "vhdx"
 	FormatVDI   Format = "vdi"
+	FormatISO   Format = "iso" // a raw file with the content of a CD or DVD
 )
 
 // Formats are the names of those that can be imported.
-var Formats = []Format{FormatQcow2, FormatRaw, FormatVMDK, FormatVHD, FormatVHDX, FormatVDI}
+var Formats = []Format{FormatQcow2, FormatRaw, FormatVMDK, FormatVHD, FormatVHDX, FormatVDI, FormatISO}
 
 // A signature tells a format by bytes at an offset; a negative offset counts from the end.
 type signature struct {

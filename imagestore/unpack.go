@@ -221,7 +221,7 @@ func isDisk(start []byte) bool {
 			return true
 		}
 	}
-	return hasMark(start, marks) || hasMark(start, opticalMarks) // an ISO is refused later, with the reason
+	return hasMark(start, marks) || hasMark(start, opticalMarks)
 }
 
 // broken says what is wrong with a packed file that cannot be read to its end.

@@ -35,11 +35,12 @@ func imageImportCommand() *cobra.Command {
 	var sha512 string
 	c := &cobra.Command{
 		Use:   "import PATH-or-URL",
-		Short: "Import a disk image as an AMI",
+		Short: "Import a disk image or an ISO as an AMI",
 		Long: "Validate a disk image, store it, and register it as an AMI. The supported formats are qcow2, raw, VMDK, VHD,\n" +
 			"VHDX, VDI and OVA, optionally compressed as .gz, .xz, .zst, .bz2, .zip or .tar.gz. The format is detected from\n" +
 			"the content, not from the file name. An OVA can have several disks, and its descriptor selects the boot mode,\n" +
-			"the platform and the hardware set.",
+			"the platform and the hardware set.\n\n" +
+			"An ISO becomes an AMI with an empty root volume and a CD. To use a hybrid ISO as a disk, add --format raw.",
 		Args: cobra.ExactArgs(1),
 		Example: "  mica image import disk.qcow2 --name web\n" +
 			"  mica image import https://example.org/disk.qcow2.xz --sha256 CHECKSUM",
@@ -102,7 +103,7 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	c.Flags().BoolVar(&in.SecureBoot, "secure-boot", false, "enable UEFI Secure Boot for instances; requires --boot-mode uefi")
 	c.Flags().StringVar(&in.TPM, "tpm", "", "give instances a TPM of this `version`, which must be v2.0; requires --boot-mode uefi")
 	c.Flags().BoolVar(&in.Public, "public", true, "let every account launch the AMI")
-	c.Flags().IntVar(&in.RootGiB, "root-size", 0, "default size of the root volume in `GiB`; a larger disk keeps its size (default 8)")
+	c.Flags().IntVar(&in.RootGiB, "root-size", 0, "default size of the root volume in `GiB`; a larger disk keeps its size (default 8, or 20 for an ISO)")
 	importAliasFlags(c)
 }
 
@@ -184,6 +185,9 @@ func (c *adminClient) registerImage(cmd *cobra.Command, source string, in admina
 	}
 	if out.Image.Note != "" {
 		fmt.Fprintln(cmd.ErrOrStderr(), "warning:", out.Image.Note)
+	}
+	if out.Image.ISO {
+		fmt.Fprintf(cmd.ErrOrStderr(), "The file is an ISO. Install from it with `mica launch %[1]s`, or insert it with `mica cd insert INSTANCE %[1]s`.\n", out.ID)
 	}
 	fmt.Fprintln(cmd.OutOrStdout(), out.ID)
 	if o := out.Image.OVA; o != nil && len(o.Data) > 0 {

@@ -48,7 +48,7 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 		return fmt.Errorf("import %s: %w", source, err)
 	}
 	in.Source, in.Digest, in.SizeBytes, in.VirtualBytes = check.Source, stored.Digest, stored.SizeBytes, stored.VirtualBytes
-	in.Note = stored.Note
+	in.Note, in.ISO = stored.Note, stored.ISO
 	in.TakeOVA(stored.OVA)
 	if in.BootMode == "" {
 		in.BootMode = stored.BootMode

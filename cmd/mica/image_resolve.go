@@ -15,14 +15,14 @@ import (
 
 // launchImage is an AMI to launch an instance from.
 type launchImage struct {
-	ID         string `xml:"imageId"`
-	Name       string `xml:"name"`
-	Arch       string `xml:"architecture"`
-	BootMode   string `xml:"bootMode"`
-	Platform   string `xml:"platform"`
-	RootDevice string `xml:"rootDeviceName"`
-	RootGiB    int    `xml:"blockDeviceMapping>item>ebs>volumeSize"`
-	Tags       tagSet `xml:"tagSet>item"`
+	ID         string      `xml:"imageId"`
+	Name       string      `xml:"name"`
+	Arch       string      `xml:"architecture"`
+	BootMode   string      `xml:"bootMode"`
+	Platform   string      `xml:"platform"`
+	RootDevice string      `xml:"rootDeviceName"`
+	Disks      []imageDisk `xml:"blockDeviceMapping>item"`
+	Tags       tagSet      `xml:"tagSet>item"`
 }
 
 // listedImage is the part of DescribeImages' response that the commands use.

@@ -62,9 +62,6 @@ func imageUploadCommand() *cobra.Command {
 				return err
 			}
 			defer done()
-			if disk.HybridISO {
-				fmt.Fprintln(cmd.ErrOrStderr(), "warning:", imagestore.HybridISONote)
-			}
 			if architecture == "" {
 				architecture = cmp.Or(client.onlyArch(cmd.Context()), string(cpuarch.Native()))
 			}
@@ -83,10 +80,9 @@ func imageUploadCommand() *cobra.Command {
 			var made struct {
 				ID string `xml:"imageId"`
 			}
-			if err := client.ec2(cmd.Context(), "RegisterImage", &made, append(tags,
+			if err := client.ec2(cmd.Context(), "RegisterImage", &made, append(append(tags, uploadedMapping(disk, raw.Size, u.Snapshot)...),
 				"Name", name, "Description", description, "Architecture", architecture, "BootMode", mode, "VirtualizationType", "hvm",
-				"EnaSupport", "true", "RootDeviceName", "/dev/xvda", "BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.SnapshotId", u.Snapshot,
-				"BlockDeviceMapping.1.Ebs.VolumeSize", strconv.FormatInt(max((raw.Size+1<<30-1)>>30, adminapi.DefaultRootGiB), 10))...); err != nil {
+				"EnaSupport", "true", "RootDeviceName", "/dev/xvda")...); err != nil {
 				return fmt.Errorf("the disk was uploaded to snapshot %s, but registering the AMI failed: %w", u.Snapshot, err)
 			}
 			for _, file := range append(resumeFiles, u.file) {
@@ -105,6 +101,16 @@ func imageUploadCommand() *cobra.Command {
 	platformFlag(c, &platform)
 	c.Flags().StringVar(&user, "user", "", userHelp)
 	return c
+}
+
+// uploadedMapping returns the parameters of RegisterImage that make a snapshot the root volume, or the CD of an ISO.
+func uploadedMapping(disk *imagestore.Disk, size int64, snapshot string) []string {
+	const at = "BlockDeviceMapping.1."
+	if disk.ISO {
+		return []string{at + "DeviceName", model.CDDevices[0], at + "Ebs.SnapshotId", snapshot}
+	}
+	gib := max((size+1<<30-1)>>30, adminapi.DefaultRootGiB)
+	return []string{at + "DeviceName", "/dev/xvda", at + "Ebs.SnapshotId", snapshot, at + "Ebs.VolumeSize", strconv.FormatInt(gib, 10)}
 }
 
 // loginUserTag returns the parameters of RegisterImage that record a login user, if there is one.

@@ -43,8 +43,10 @@ type instance struct {
 	Tags        tagSet    `xml:"tagSet>item"`
 	KeyName     string    `xml:"keyName"`
 	Platform    string    `xml:"platform"`
+	Virtio      bool      `xml:"enaSupport"`
 	GroupIDs    []string  `xml:"groupSet>item>groupId"`
 	Disks       []struct {
+		Device  string `xml:"deviceName"`
 		Volume  string `xml:"ebs>volumeId"`
 		Deleted bool   `xml:"ebs>deleteOnTermination"`
 	} `xml:"blockDeviceMapping>item"`

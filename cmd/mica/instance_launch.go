@@ -311,6 +311,11 @@ func (l *launch) report(i *instance, ownKey bool) error {
 		return nil
 	}
 	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP))
+	if l.image.isoSnapshot() != "" {
+		fmt.Fprintln(out, "It boots from the CD. Install the system on the instance's Screen tab in the web console.")
+		fmt.Fprintf(out, "Afterwards, remove the CD with:\n  %s\n", commandLine(l.cmd, "mica", "cd", "eject", l.name))
+		return nil
+	}
 	if l.image.Platform == platformWindows {
 		l.reportWindows(i)
 		return nil

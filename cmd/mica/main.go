@@ -52,6 +52,7 @@ func root() *cobra.Command {
 	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(passwordCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
+	c.AddCommand(cdCommand(), hardwareCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), instanceCommand(), backupCommand())
 	refuseUnknown(c)
 	groupCommands(c)

@@ -109,6 +109,7 @@ type Image struct {
 	BootMode     string `json:"boot_mode,omitempty"` // legacy-bios, uefi or uefi-preferred; empty: as the disk looks
 	SecureBoot   bool   `json:"secure_boot,omitempty"`
 	TPM          string `json:"tpm_support,omitempty"` // v2.0
+	ISO          bool   `json:"iso,omitempty"`         // the file is a CD; 0 in RootGiB is then the default for ISOs
 	Public       bool   `json:"public"`
 	Platform     string `json:"platform,omitempty"` // linux or windows; empty: as an OVA says, or else linux
 	OVA          *OVA   `json:"ova,omitempty"`

@@ -153,6 +153,7 @@ type Agent struct {
 
 	unbootable unbootable
 	passwords  passwords
+	cdPrompts  cdPrompts
 	replugged  replugged
 	snapshots  *snapshots
 	loading    *loading
@@ -419,6 +420,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			a.steps.forget(id)
 			a.unbootable.forget(id)
 			a.passwords.seen.Delete(id)
+			a.cdPrompts.answered.Delete(id)
 			a.replugged.forget(id)
 		}
 		if status != nil {

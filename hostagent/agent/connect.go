@@ -207,7 +207,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: c.Storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
-		Features: append([]string{"guest-agent", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
+		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
 	addTopology(hello, c.Topology)

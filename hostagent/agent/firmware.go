@@ -63,9 +63,14 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 
 // variables makes those that a guest begins with: the firmware's own, or what the image brings.
 func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
+	if found, err := v.variablesOfSnapshot(ctx, b, builds); err != nil {
+		return "", 0, err
+	} else if found {
+		return v.a.cfg.Images.Variables(b.GetRootVolume())
+	}
 	template, size := builds[0].Variables, builds[0].Size
 	if slices.Contains(b.GetFirmware(), firmware.Variables) {
-		all, err := uefivars.Unpack(b.GetUefiData())
+		all, err := uefivars.UnpackAnySize(b.GetUefiData())
 		if err != nil {
 			return "", 0, noFirmware(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
 		}

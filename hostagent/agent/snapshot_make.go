@@ -31,13 +31,18 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	}
 	reading, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	var jobs []*snapshot.Job
+	var jobs, files []*snapshot.Job // read through the guest, and without it
 	for _, x := range s.together(ctx, of, g) {
-		at, err := s.file(ctx, x.VolumeId, g)
+		reader := s.readerOf(x.VolumeId, g)
+		at, err := s.file(ctx, x.VolumeId, reader)
 		if err == nil {
 			var j *snapshot.Job
-			if j, err = s.job(ctx, x, g, at, written, &again); err == nil {
-				jobs = append(jobs, j)
+			if j, err = s.job(ctx, x, reader, at, written && reader == g, &again); err == nil {
+				if reader == (snapshot.Guest{}) {
+					files = append(files, j)
+				} else {
+					jobs = append(jobs, j)
+				}
 				continue
 			}
 		}
@@ -46,11 +51,15 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 			return again, nil
 		}
 	}
-	if g == (snapshot.Guest{}) {
-		s.reading(jobs, func() { cancel(boot.ErrNotYet) })
-		defer s.reading(jobs, nil)
+	s.reading(files, func() { cancel(boot.ErrNotYet) })
+	defer s.reading(files, nil)
+	if len(jobs) > 0 {
+		for _, cd := range files {
+			cd.Begun()
+		}
 	}
-	s.maker.Make(reading, g, jobs)
+	s.maker.Make(ctx, g, jobs)
+	s.maker.Make(reading, snapshot.Guest{}, files)
 	if again == 0 && s.a.reports.snapshotState(want.Id) == agentpb.SnapshotStatus_PENDING { // it was not among them
 		again = 50 * time.Millisecond
 	}
@@ -209,6 +218,10 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
+	variables, err := s.a.variablesForImage(want)
+	if err != nil {
+		return nil, err
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return &snapshot.Job{
@@ -228,6 +241,10 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 		},
 		Wanted: func() bool { return s.a.set.Item("snapshot/"+want.Id) != nil },
 		Done: func(stored int64, err error) {
+			if err == nil {
+				s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, State: agentpb.SnapshotStatus_COMPLETED, Stored: stored, UefiData: variables})
+				return
+			}
 			*again = max(*again, s.ended(ctx, want, stored, err))
 		},
 	}, nil

@@ -157,8 +157,11 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		return s.upload(ctx, want)
 	}
 	if s.maker == nil {
-		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED})
-		return 0, nil
+		variables, err := s.a.variablesForImage(want)
+		if err == nil {
+			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, UefiData: variables})
+		}
+		return 0, err
 	}
 	if want.VolumeId == "" {
 		stored, err := s.copy(ctx, want)

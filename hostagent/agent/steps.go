@@ -85,7 +85,7 @@ var finished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \
 
 // console looks for cloud-init's last line in a running guest's console, and for firmware that has
 // found nothing to start, the less often the longer the guest has run: many never say either.
-func (a *Agent) console(_ context.Context, instance string) (time.Duration, error) {
+func (a *Agent) console(ctx context.Context, instance string) (time.Duration, error) {
 	b := a.set.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
 		return 0, nil
@@ -93,8 +93,12 @@ func (a *Agent) console(_ context.Context, instance string) (time.Duration, erro
 	if !a.steps.has(instance, b.Epoch, stepCloudInit) {
 		a.lookForCloudInit(b)
 	}
+	prompt := a.answerCDPrompt(ctx, b)
 	if a.lookAtFirmware(b) {
 		return 2 * time.Second, nil
+	}
+	if prompt {
+		return time.Second, nil
 	}
 	return min(max(time.Second, time.Since(time.Unix(0, b.AcceptedUnixNano))/8), 10*time.Minute), nil
 }

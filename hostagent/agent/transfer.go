@@ -136,7 +136,7 @@ var errSource = errors.New("cannot read the disk file")
 func (t *transfers) said(of *agentpb.SnapshotStatus, stage string, percent int) {
 	t.a.reports.snapshot(&agentpb.SnapshotStatus{
 		Id: of.Id, Stage: stage, Progress: int32(percent / 10 * 10), Bytes: of.Bytes, BootMode: of.BootMode, SizeGib: of.SizeGib, Begun: true,
-		Appliance: of.Appliance,
+		Appliance: of.Appliance, Iso: of.Iso,
 	})
 }
 

@@ -22,7 +22,7 @@ const checksumListLimit = time.Minute
 // simulateImport is the import of a simulated host, which keeps no disk. It reads the file only if the user expects it to be
 // verified, so that scripts with invented URLs still work in a simulated cloud.
 func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) error {
-	status.SizeGib = 1
+	status.SizeGib, status.Iso = 1, from.Format == string(imagestore.FormatISO)
 	if t.a.cfg.Scratch == nil || cmp.Or(from.Checksum, from.ChecksumList, from.Upload) == "" {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	case err != nil:
 		return nil, err
 	}
-	status.Bytes, status.BootMode, status.Checksum = read.n, disk.BootMode, string(digest)
+	status.Bytes, status.BootMode, status.Checksum, status.Iso = read.n, disk.BootMode, string(digest), disk.ISO
 	return disk, nil
 }
 

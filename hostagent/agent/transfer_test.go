@@ -92,7 +92,7 @@ func TestTransfers(t *testing.T) {
 		"snap-unlisted": {listed("/page"), "ClientError: cannot read the disk file: page has no SHA-256"},
 		"snap-lost":     {&agentpb.Import{Upload: "none"}, "ClientError: cannot read the disk file: no server that is up has the uploaded file"},
 		"snap-page":     {&agentpb.Import{Url: web.URL + "/page", Reach: home, Bootable: true}, "ClientError: Disk validation failed [the file is not a disk image"},
-		"snap-iso":      {&agentpb.Import{Upload: "cd", Bootable: true}, "ClientError: Disk validation failed [the file is an ISO"},
+		"snap-iso":      {&agentpb.Import{Upload: "cd", Bootable: true, Format: "raw"}, "ClientError: Disk validation failed [the disk holds a CD"},
 		"snap-inner":    {&agentpb.Import{Url: web.URL + "/disk.raw"}, "ClientError: the URL points to a non-public network"},
 		"snap-missing":  {&agentpb.Import{Url: web.URL + "/none", Reach: home}, "ClientError: cannot read the disk file: the web server returned 404"},
 		"snap-outside":  {&agentpb.Import{Place: bucket, Object: "../disk.raw"}, "ClientError: cannot read the disk file: ../disk.raw does not exist in the bucket"},
@@ -107,6 +107,9 @@ func TestTransfers(t *testing.T) {
 		case id == "snap-listed" && got.Checksum != "sha256:"+checksum:
 			t.Errorf("%s: reported the checksum %q", id, got.Checksum)
 		}
+	}
+	if got := bring("snap-cd", &agentpb.Import{Upload: "cd", Bootable: true}); got.State != agentpb.SnapshotStatus_COMPLETED || !got.Iso {
+		t.Errorf("an ISO: %v", got)
 	}
 	for _, format := range []string{"raw", "vmdk", "vhd", "qcow2"} {
 		id := "export-" + format

@@ -51,7 +51,7 @@ func (l *loading) can() bool {
 
 // takes reports whether a volume that is made of a snapshot is, or is to be, used before all of that is here.
 func (l *loading) takes(want *agentpb.Volume) bool {
-	if !l.can() || want.Loading && !want.Fetch && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
+	if !l.can() || want.Loading && !want.Fetch && !want.Cd && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
 	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may have forgotten, as after a restore of theirs
@@ -211,7 +211,7 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 		return 0, err
 	}
 	err = l.serve(ctx, want)
-	if err == nil && (want.To != "" || want.Fetch) {
+	if err == nil && (want.To != "" || want.Fetch || want.Cd) {
 		err = l.complete(ctx, want)
 	} else if err == nil {
 		err = l.pull(ctx, want)
@@ -253,7 +253,7 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 
 // complete brings over a volume that another host is to have, and no guest has.
 func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
-	if guest, err := l.a.exec.Holder(want.Id); err != nil || guest != "" {
+	if guest, err := l.a.exec.Holder(want.Id); err != nil || guest != "" && !want.Cd { // a CD is inserted only afterwards
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Second)

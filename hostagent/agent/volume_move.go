@@ -43,19 +43,7 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 				return err
 			}
 		}
-		receive := a.cfg.Images.Receive
-		if want.Encrypted {
-			passphrase, err := a.passphrase(ctx, want)
-			if err != nil {
-				return err
-			}
-			receive = a.cfg.Images.Encrypted(string(passphrase)).Receive
-		}
-		failpoint.Hit("volume.before.take")
-		err := a.mover.Take(ctx, from.Host, from.Address, want.Id, from.Move, func(in io.Reader) error {
-			return receive(ctx, want.Id, want.ImageDigest, from.Move, in)
-		})
-		failpoint.Hit("volume.after.take")
+		err := a.take(ctx, want, from)
 		a.volumes.Hint(want.Id)
 		return err
 	})
@@ -71,6 +59,24 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	return 0, nil
 }
 
+// take copies a volume's file from another host. The image that it overlays must be here.
+func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.VolumeFrom) error {
+	receive := a.cfg.Images.Receive
+	if want.Encrypted {
+		passphrase, err := a.passphrase(ctx, want)
+		if err != nil {
+			return err
+		}
+		receive = a.cfg.Images.Encrypted(string(passphrase)).Receive
+	}
+	failpoint.Hit("volume.before.take")
+	err := a.mover.Take(ctx, from.Host, from.Address, want.Id, from.Move, func(in io.Reader) error {
+		return receive(ctx, want.Id, want.ImageDigest, from.Move, in)
+	})
+	failpoint.Hit("volume.after.take")
+	return err
+}
+
 // volumeFiles implements migrate.Files.
 type volumeFiles struct{ a *Agent }
 
@@ -80,10 +86,11 @@ func (v volumeFiles) Open(volume, host string, move int64) (*os.File, error) {
 	switch {
 	case v.a.cfg.Images == nil || want == nil || want.Deleted:
 		return nil, errors.New("the volume is not on this host")
+	case want.Cd && want.CdTo == host: // its guest cannot write to it
 	case want.To != host:
 		return nil, fmt.Errorf("the volume is not being moved to host %s", host)
 	}
-	if guest, err := v.a.exec.Holder(volume); err != nil || guest != "" {
+	if guest, err := v.a.exec.Holder(volume); err != nil || guest != "" && want.CdTo != host {
 		return nil, errors.Join(err, fmt.Errorf("the volume is in use by %s", guest))
 	}
 	have, err := v.a.cfg.Images.Volume(volume)

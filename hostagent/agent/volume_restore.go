@@ -51,22 +51,7 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
-	r, err := s.place.Repository(ctx)
-	if err == nil {
-		err = r.Reach(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
-	if err != nil {
-		return err
-	}
-	line, err := r.Line(key)
-	if err != nil {
-		return err
-	}
-	files, err := line.Files(ctx, want.Snapshot)
+	files, err := s.filesOf(ctx, want)
 	if err == nil {
 		err = s.a.cfg.Images.RestoreFirmware(want.Id, files)
 	}
@@ -76,10 +61,30 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 	return s.unusable(want, err)
 }
 
-// completes reports whether the rest of a restored volume is being fetched, because its guest ended while it loaded.
+// filesOf returns the files that the snapshot of a volume carries.
+func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (map[string][]byte, error) {
+	r, err := s.place.Repository(ctx)
+	if err == nil {
+		err = r.Reach(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
+	if err != nil {
+		return nil, err
+	}
+	line, err := r.Line(key)
+	if err != nil {
+		return nil, err
+	}
+	return line.Files(ctx, want.Snapshot)
+}
+
+// completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it loaded.
 // No guest can have the volume meanwhile.
 func (a *Agent) completes(want *agentpb.Volume) bool {
-	if !want.Fetch {
+	if !want.Fetch && !want.Cd {
 		return false
 	}
 	have, err := a.cfg.Images.Volume(want.Id)

@@ -57,6 +57,9 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	if want.Snapshot != "" && !want.Incoming {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
+	if want.ImageDigest == "" { // it begins empty, or its guest brings it along
+		return nil
+	}
 	_, err := v.a.cfg.Images.Get(want.ImageDigest)
 	if errors.Is(err, imagestore.ErrNotFound) && v.a.cfg.FetchImage != nil {
 		return v.a.fetches.image(ctx, want.ImageDigest, v.fetch)
@@ -119,8 +122,15 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	if err != nil {
 		return none, err
 	}
+	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && want.ImageDigest != "" { // a boot fetches only its root's image
+		if err := v.origin(ctx, want); err != nil {
+			return none, err
+		}
+	}
 	driver := v.a.cfg.Images.Driver(want.Id)
 	switch {
+	case want.CdFrom != nil:
+		err = v.a.copyCD(ctx, want)
 	case want.Snapshot != "" && !want.Incoming: // else the guest brings it along
 		err = v.a.snapshots.fromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
@@ -214,7 +224,7 @@ func (a *Agent) tellVolumes(b *agentpb.Boot) {
 		impaired = stalled
 	}
 	for _, id := range assigned.VolumesOf(b) {
-		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || a.exec.Has(b.InstanceId, id)) {
+		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || v.Cd || a.exec.Has(b.InstanceId, id)) {
 			a.tellVolume(v, impaired)
 		}
 	}

@@ -1,6 +1,7 @@
 package boot
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -63,12 +64,24 @@ func (n NIC) forGuest(mtu int) hypervisor.NIC {
 type Disk struct {
 	ID     string `json:"id"`     // vol-...
 	Device string `json:"device"` // as its user calls it
+	// Hotplugged is as in the assignment.
+	Hotplugged bool `json:"hotplugged,omitempty"`
 	Parting
 }
 
 func (d Disk) id() string       { return d.ID }
-func (d Disk) key() string      { return Serial(d.ID) }
+func (d Disk) key() string      { return cmp.Or(cdDrives[d.Device], Serial(d.ID)) }
 func (d Disk) parting() Parting { return d.Parting }
+
+// cdDrives has the serial number of each CD drive, by its device name. A CD is known by its drive, because it has no
+// serial number of its own.
+var cdDrives = map[string]string{"/dev/sr0": hypervisor.CDSerials[0], "/dev/sr1": hypervisor.CDSerials[1]}
+
+func (d Disk) isCD() bool { return cdDrives[d.Device] != "" }
+
+func diskOf(d *agentpb.Disk) Disk {
+	return Disk{ID: d.GetVolumeId(), Device: d.GetDevice(), Hotplugged: d.GetHotplugged()}
+}
 
 // Serial is what a guest sees of a volume's id: what EC2's show, without the dash. It is what
 // virtio has room for, 20 bytes.
@@ -185,7 +198,7 @@ func assignedTo(want *agentpb.Boot) []assigned {
 		out = append(out, assigned{i.GetId(), i.GetMac(), i.GetAttachment(), i.GetDetach()})
 	}
 	for _, d := range want.GetDisks() {
-		out = append(out, assigned{d.GetVolumeId(), Serial(d.GetVolumeId()), d.GetAttachment(), d.GetDetach()})
+		out = append(out, assigned{d.GetVolumeId(), diskOf(d).key(), d.GetAttachment(), d.GetDetach()})
 	}
 	return out
 }

@@ -18,9 +18,11 @@ var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
 	agentpb.Hardware_DISABLED: hypervisor.NestingOff,
 }
 
-// WithHardware returns spec with the processor and the I/O threads of an assignment. h may be nil.
+// WithHardware returns spec with the processor, the I/O threads and the peripherals of an assignment. h may be nil.
 func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
+	p := h.GetPeripherals()
+	spec.Peripherals = hypervisor.Peripherals{Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd()}
 	return spec
 }
 

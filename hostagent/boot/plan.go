@@ -264,7 +264,7 @@ func newRecord(want *agentpb.Boot, now time.Time, tap func(eni string) string) *
 	}
 	for _, d := range want.GetDisks() {
 		if d.GetDetach() == agentpb.Interface_NO || r.Incoming != nil {
-			r.Disks = append(r.Disks, Disk{ID: d.GetVolumeId(), Device: d.GetDevice()})
+			r.Disks = append(r.Disks, diskOf(d))
 		}
 	}
 	return r

@@ -156,6 +156,9 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 		if there && !have.parting().Leaving.IsZero() {
 			continue // it is plugged again when it has left
 		}
+		if !there && slices.ContainsFunc(o.Record.Disks, func(other Disk) bool { return other.key() == d.key() }) {
+			continue // another CD must leave the drive first
+		}
 		if !there {
 			steps = append(steps, o.recordDevice(d))
 		}
@@ -166,7 +169,7 @@ func rewire(want *agentpb.Boot, o Observed) []Step {
 			switch {
 			case o.has(d.key()) == hypervisor.Gone:
 				add(d, []Step{about(OpPlug, o.Record.Epoch, d)})
-			case o.Shapeless[d.ID]:
+			case o.Shapeless[d.ID] && !d.isCD():
 				add(d, []Step{about(OpShape, o.Record.Epoch, d)})
 			}
 		}

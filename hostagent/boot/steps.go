@@ -220,7 +220,7 @@ const MaxDisks = 16
 func (t *task) disks(ctx context.Context, fresh bool) ([]hypervisor.Disk, error) {
 	var out []hypervisor.Disk
 	for _, d := range append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...) {
-		if fresh {
+		if fresh && !d.isCD() { // a CD is copied beforehand, which can take several attempts of this step
 			if err := t.Volumes.Drop(ctx, d.ID); err != nil {
 				return nil, err
 			}

@@ -103,6 +103,7 @@ func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) er
 func (t *task) disk(ctx context.Context, d Disk) (hypervisor.Disk, error) {
 	disk, err := t.Volumes.Volume(ctx, d.ID)
 	disk.Serial, disk.Name, disk.Shape = d.key(), d.name(), t.Volumes.Shape(d.ID)
+	disk.Hotplugged = d.Hotplugged
 	return disk, err
 }
 

@@ -77,7 +77,7 @@ func Run(ctx context.Context, cfg Config) []Check {
 func run(ctx context.Context, cfg Config, h *host) []Check {
 	cfg.setDefaults()
 	checks := []func(context.Context, Config) Check{
-		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
+		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.peripherals, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
 		h.dedicatedCores, h.cpuWeight,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.forwardPolicy, h.otherFirewalls,

@@ -165,8 +165,8 @@ func importOptions(in adminapi.Image, blank bool) imagestore.Options {
 // stored returns the description with what the store knows of the file.
 func stored(in adminapi.Image, info imagestore.Info) adminapi.Image {
 	in.Digest, in.SizeBytes, in.VirtualBytes = info.Digest, info.FileSize, info.VirtualSize
-	if info.HybridISO {
-		in.Note = imagestore.HybridISONote
+	if in.ISO = info.ISO; in.ISO && info.BootMode == imagestore.BootEither && (in.SecureBoot || in.TPM != "") {
+		info.BootMode = imagestore.BootUEFI
 	}
 	if in.Source == "" && info.Source != "" {
 		in.Source = "sha256:" + info.Source

@@ -64,11 +64,14 @@ func (s *serverProcess) registerImage(tx *store.Tx, in adminapi.Image) (string, 
 	if !slices.ContainsFunc(s.cfg.regions, func(r regionConfig) bool { return r.Name == in.Region }) {
 		return "", fmt.Errorf("this cloud has no region %q", in.Region)
 	}
+	if !in.ISO {
+		in.RootGiB = cmp.Or(in.RootGiB, adminapi.DefaultRootGiB)
+	}
 	image, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{
 		Owner: model.Owned{Account: s.cfg.AccountID, Region: in.Region}, Name: in.Name, Description: in.Description, Arch: in.Arch,
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes, BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM, Public: in.Public,
 		Platform: in.ImagePlatform(), Compatible: in.OVA != nil && !in.OVA.Virtio, Data: dataDisks(in.OVA),
-		RootDevice: publisher.RootDevice(tx, in.Name), RootGiB: cmp.Or(in.RootGiB, adminapi.DefaultRootGiB),
+		RootDevice: publisher.RootDevice(tx, in.Name), RootGiB: in.RootGiB, ISO: in.ISO,
 	})
 	if err != nil {
 		return "", err

@@ -1,9 +1,14 @@
 package guestimg
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 var installer = sync.OnceValues(func() (string, error) { return cached("installer") })
@@ -21,4 +26,18 @@ func TinyGeneric(t testing.TB) string {
 func InstallerISO(t testing.TB) string {
 	t.Helper()
 	return strings.TrimSuffix(need(t, installer), ".qcow2") + ".iso"
+}
+
+// DataISO returns the path of drivers.iso, which does not boot and has a file named hello.
+func DataISO(t testing.TB, content string) string {
+	t.Helper()
+	testkit.NeedProgram(t, "xorriso")
+	dir, iso := t.TempDir(), filepath.Join(t.TempDir(), "drivers.iso")
+	if err := os.WriteFile(filepath.Join(dir, "hello"), []byte(content), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.Command("xorriso", "-as", "mkisofs", "-quiet", "-r", "-o", iso, dir).CombinedOutput(); err != nil {
+		t.Fatalf("xorriso: %v\n%s", err, out)
+	}
+	return iso
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
+	"strings"
 )
 
 // The states of instances that this package acts on.
@@ -125,7 +127,8 @@ func (c Client) volumes(ctx context.Context, params ...string) ([]*volume, error
 }
 
 func (c Client) attachedVolumes(ctx context.Context, instanceID string) ([]*volume, error) {
-	return c.volumes(ctx, filter("attachment.instance-id", instanceID)...)
+	all, err := c.volumes(ctx, filter("attachment.instance-id", instanceID)...)
+	return slices.DeleteFunc(all, func(v *volume) bool { return strings.HasPrefix(v.Device, "/dev/sr") }), err // images leave CDs out
 }
 
 // available waits until a new or detached volume can be attached.

@@ -62,9 +62,15 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // Unpack reads EC2's data, which is not in base64 any more. Its errors are for whoever sent it.
 func Unpack(data []byte) ([]Variable, error) {
-	switch {
-	case len(data) > maxPacked:
+	if len(data) > maxPacked {
 		return nil, fmt.Errorf("the data has %d bytes, and the maximum is %d", len(data), maxPacked)
+	}
+	return UnpackAnySize(data)
+}
+
+// UnpackAnySize is Unpack without the limit of a request's parameter, which a guest's own variables can exceed.
+func UnpackAnySize(data []byte) ([]Variable, error) {
+	switch {
 	case len(data) < ec2Head || string(data[:len(magic)]) != magic:
 		return nil, errors.New("the data does not start with " + magic)
 	case binary.LittleEndian.Uint32(data[len(magic):]) != crc32.Checksum(data[len(magic)+4:], castagnoli):

@@ -4036,6 +4036,9 @@ type Volume struct {
 	// disks. cd_to is set on that host, and names the host that may copy the file.
 	CdFrom *VolumeFrom `protobuf:"bytes,811,opt,name=cd_from,json=cdFrom,proto3" json:"cd_from,omitempty"`
 	CdTo   string      `protobuf:"bytes,812,opt,name=cd_to,json=cdTo,proto3" json:"cd_to,omitempty"`
+	// snapshot_variables is set on a root volume that has replaced another. If it has no UEFI variables yet, it gets those
+	// that its snapshot carries.
+	SnapshotVariables bool `protobuf:"varint,813,opt,name=snapshot_variables,json=snapshotVariables,proto3" json:"snapshot_variables,omitempty"`
 	// from is set while the volume's file is on another host and is to come here. It is copied
 	// whole, and its status says when it has arrived; guests that have the volume wait for it.
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
@@ -4200,6 +4203,13 @@ func (x *Volume) GetCdTo() string {
 		return x.CdTo
 	}
 	return ""
+}
+
+func (x *Volume) GetSnapshotVariables() bool {
+	if x != nil {
+		return x.SnapshotVariables
+	}
+	return false
 }
 
 func (x *Volume) GetFrom() *VolumeFrom {
@@ -12148,7 +12158,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xce\x04\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xfe\x04\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -12169,6 +12179,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02cd\x18\xaa\x06 \x01(\bR\x02cd\x123\n" +
 	"\acd_from\x18\xab\x06 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x06cdFrom\x12\x14\n" +
 	"\x05cd_to\x18\xac\x06 \x01(\tR\x04cdTo\x12.\n" +
+	"\x12snapshot_variables\x18\xad\x06 \x01(\bR\x11snapshotVariables\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
 	"\n" +

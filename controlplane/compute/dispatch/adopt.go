@@ -43,6 +43,9 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	hardware := fromHardware(b.Hardware)
 	out.Boot.Hardware = hardware
 	out.Boot.Pinning, out.Instance.CPUClass = fromPinning(b.Pinning), cpuClassOf(b)
+	if out.Instance.CDDrives = hardware.Peripherals.CDDrives; hardware.Peripherals.Compatible {
+		out.Instance.ImageHardware = model.HardwareCompatible
+	}
 	// The next start compares the topology with the type's, and clears Custom if they are equal.
 	out.Instance.CPU = model.CPUOptions{
 		Cores: hardware.Cores, Threads: hardware.Threads, Custom: hardware.Cores > 0, Nested: hardware.Nested,

@@ -126,6 +126,7 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves}
 	}
 	a.origin(v, out)
+	a.cd(v, out)
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
@@ -138,6 +139,7 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
 		out.SnapshotKey = plainKey(s)
+		out.SnapshotVariables = v.Attachment != "" && s.Account == v.Account && a.uefiRootOf(v) // a root from a launch has no attachment
 	}
 }
 
@@ -231,7 +233,7 @@ func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk)
 		if moves && v.Arriving || v.Host != b.Host && !b.Incoming() {
 			continue
 		}
-		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment}
+		d := &agentpb.Disk{VolumeId: v.ID, Device: v.Device, Attachment: v.Attachment, Hotplugged: v.Hotplugged}
 		if !moves {
 			d.Detach = detaches[v.Leaving]
 		}

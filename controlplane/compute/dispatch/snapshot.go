@@ -17,6 +17,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 		return false
 	}
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
+	out.ReportVariables = a.reportsVariables(s)
 	if s.Copied {
 		out.VolumeId = ""
 	}
@@ -76,7 +77,7 @@ func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	return lifecycle.SnapshotReport{
 		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
 		Appliance: fromAppliance(x.Appliance),
-		SizeGiB:   int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum,
+		SizeGiB:   int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum, ISO: x.Iso, UefiData: x.UefiData,
 	}
 }
 

@@ -25,6 +25,9 @@ func (a *assigner) templates(h *model.Host) {
 			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
 			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
 		}
+		if t.Guest.Hardware != nil && a.r.Knows(10) && slices.Contains(h.Features, model.FeaturePeripherals) {
+			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())
+		}
 		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)
 		a.put("template/"+f.ID, &agentpb.Item{Value: &agentpb.Item_Template{Template: t}})
 	}

@@ -16,7 +16,7 @@ func hardwareOn(i *model.Instance, h *model.Host) model.Hardware {
 	case h == nil || !slices.Contains(h.Features, model.FeatureHardware):
 		return model.Hardware{}
 	}
-	return i.CPU.Hardware()
+	return WithPeripherals(i.CPU.Hardware(), i, h)
 }
 
 // savedGuest describes the machine that a boot runs on. It is zero if b is nil.

@@ -41,11 +41,13 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 			return h, nil
 		}
 	}
-	if h := carrier(r, region, func(h *model.Host) bool { return h.Repository != "" && canImport(h, from) }); h != nil {
+	fits := func(h *model.Host) bool { return h.Repository != "" && canImport(h, from) }
+	knowsISOs := func(h *model.Host) bool { return fits(h) && slices.Contains(h.Features, model.FeaturePeripherals) }
+	if h := cmp.Or(carrier(r, region, knowsISOs), carrier(r, region, fits)); h != nil {
 		return h, nil
 	}
 	if carrier(r, region, func(h *model.Host) bool { return h.Repository != "" }) != nil {
-		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload", ErrNoRepository)
+		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload or an ISO", ErrNoRepository)
 	}
 	return nil, fmt.Errorf("%w: no host that is up has a repository and supports disk imports", ErrNoRepository)
 }
@@ -53,6 +55,9 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 // canImport excludes hosts of earlier releases from an import whose checksum they would ignore.
 func canImport(h *model.Host, from *model.DiskImport) bool {
 	if from.OVA.Index > 0 && !slices.Contains(h.Features, model.FeatureOVADisks) {
+		return false
+	}
+	if from.Format == "iso" && !slices.Contains(h.Features, model.FeaturePeripherals) {
 		return false
 	}
 	return !from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports)
@@ -214,6 +219,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 	if t.Result != (model.ImportedImage{}) {
 		describeImported(tx, i, t.Result)
 	}
+	describeISOs(tx, i)
 	if err := endTask(tx, t, model.TaskCompleted, ""); err != nil {
 		return err
 	}

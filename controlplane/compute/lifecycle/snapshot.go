@@ -23,6 +23,7 @@ type SnapshotReport struct {
 	Stored   int64
 	Begun    bool
 	Written  time.Time // when blocks of it came last, if they are sent
+	UefiData []byte    // the UEFI variables of its volume, if an image waits for them
 
 	// What follows is of a disk that is imported or exported.
 	SizeGiB   int
@@ -30,6 +31,7 @@ type SnapshotReport struct {
 	Appliance model.Appliance
 	Stage     string
 	BootMode  string
+	ISO       bool
 	Checksum  string // that its file was verified against
 }
 
@@ -189,10 +191,15 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 			return store.Snapshots.Put(tx, &next)
 		}
 		return nil
+	case r.ISO && s.Import.Bootable && !tx.Knows(10):
+		next.State, next.Message = model.SnapshotError, "ClientError: an ISO cannot be imported until all servers of this cloud are upgraded"
 	case r.State == model.SnapshotPending:
 		next.Progress, next.Message, next.Begun = max(s.Progress, min(r.Progress, 99)), clip(r.Message), s.Begun || r.Begun
 	case r.State == model.SnapshotCompleted:
 		next.State, next.Progress, next.Message, next.Stored, next.Completed = r.State, 100, "", r.Stored, tx.Now()
+		if err := keepVariables(tx, s, r.UefiData); err != nil {
+			return err
+		}
 	case r.State == model.SnapshotError:
 		next.State, next.Message = r.State, clip(r.Message)
 	}
@@ -200,6 +207,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 		next.SizeGiB, next.Import.Bytes = max(s.SizeGiB, r.SizeGiB), max(s.Import.Bytes, r.Bytes)
 		next.Import.Stage, next.Import.BootMode = r.Stage, cmp.Or(r.BootMode, s.Import.BootMode)
 		next.Import.Appliance = cmp.Or(s.Import.Appliance, r.Appliance)
+		next.Import.ISO = s.Import.ISO || r.ISO
 		if s.Import.ChecksumList != "" {
 			next.Import.Checksum = cmp.Or(s.Import.Checksum, clip(r.Checksum))
 		}

@@ -45,9 +45,16 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 	next := *v
 	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
 	next.Attachment, next.Attached, next.Arriving = ids.New(ids.VolumeAttach), tx.Now(), inGuest(tx, i.ID)
-	next.Fault = ""
+	next.Fault, next.Hotplugged = "", next.Arriving || i.HasSavedGuest()
 	if err := store.Volumes.Put(tx, &next); err != nil {
 		return nil, err
+	}
+	if next.IsCD() && !i.CDDrives {
+		withDrives := *i
+		withDrives.CDDrives = true
+		if err := store.Instances.Put(tx, &withDrives); err != nil {
+			return nil, err
+		}
 	}
 	if !next.Arriving && i.RootVolume == "" && device == i.RootDevice {
 		rooted := *i
@@ -96,7 +103,7 @@ func freeVolume(v *model.Volume) *model.Volume {
 	next := *v
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
 	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots tell no more
-	next.Attachment, next.Arriving, next.Leaving = "", false, model.LeaveNot
+	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false
 	return &next
 }
 

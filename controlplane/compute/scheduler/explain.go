@@ -32,6 +32,7 @@ const (
 	noFirmware  = "without the required UEFI firmware"
 	noLAN       = "without the required LAN"
 	noFeature   = "without support for hibernation, instance stores, CPU options or nested virtualization"
+	noCDDrives  = "without support for CD drives and compatible hardware"
 	noDisks     = "unable to attach that many disks"
 	noAllocated = "allocated as Dedicated Hosts"
 	noOwner     = "dedicated to other accounts"
@@ -43,7 +44,7 @@ const (
 	noDisk      = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

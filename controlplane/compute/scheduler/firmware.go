@@ -17,3 +17,7 @@ func (e Explanation) refusedFor(reason string) bool {
 		e.Rejected[noCores] + e.Rejected[noHugePages] + e.Rejected[noNodeDevices]
 	return e.Fit == 0 && full == 0 && e.Rejected[reason] > 0
 }
+
+// NoCDDrives reports whether a request was refused because the hosts cannot provide CD drives or compatible hardware, and not
+// for lack of capacity.
+func (e Explanation) NoCDDrives() bool { return e.refusedFor(noCDDrives) }

@@ -5,6 +5,8 @@ import (
 	"iter"
 	"maps"
 	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // The bounds of a search through an index: ADR 0090 says why they cost nothing.
@@ -268,6 +270,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noDevices
 	case p.lacksNodes(h):
 		return noDedicated
+	case slices.Contains(p.r.Features, model.FeaturePeripherals) && !slices.Contains(h.Features, model.FeaturePeripherals):
+		return noCDDrives
 	case lacks(h.Features, p.r.Features):
 		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:

@@ -12,7 +12,8 @@ import (
 
 // deviceNames are the names that EC2 accepts for volumes of HVM instances (EC2 user guide, "Device names for volumes").
 // The guide omits /dev/sda2, which the EBS CSI driver uses as its last name.
-var deviceNames = regexp.MustCompile(`^(/dev/)?(sd[a-z]|sda[12]|xvd[a-z]|xvd[a-d][a-z])$`)
+// /dev/sr0 and /dev/sr1 are Mica's CD drives.
+var deviceNames = regexp.MustCompile(`^(/dev/)?(sd[a-z]|sda[12]|xvd[a-z]|xvd[a-d][a-z])$|^/dev/sr[01]$`)
 
 func checkDevice(name string) error {
 	if !deviceNames.MatchString(name) {

@@ -46,7 +46,7 @@ func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
-		len(l.devices) > 0 || !l.cpu.IsDefault() || l.instanceType.Dedicated {
+		len(l.devices) > 0 || !l.cpu.IsDefault() || l.needsPeripherals() || l.instanceType.Dedicated {
 		return ""
 	}
 	return f.ID
@@ -111,6 +111,8 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 		return nil, err
 	case image.Platform == model.PlatformWindows:
 		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support Windows images, because the instances would share their identity.")
+	case image.ISO || image.HardwareSet() == model.HardwareCompatible:
+		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support ISOs, or images with compatible hardware.")
 	case image.TPM != "" || volumes[0].encrypts(c):
 		return nil, apierr.New("UnsupportedOperation",
 			"Fast launch does not support images with a TPM or an encrypted root volume, because the instances would share their keys.")

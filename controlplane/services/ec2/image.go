@@ -59,6 +59,7 @@ type LocalImage struct {
 	SecureBoot   bool   // with UEFI alone
 	TPM          string // v2.0 or empty; with UEFI alone
 	Public       bool
+	ISO          bool // the file is a CD; RootGiB is then the size of the empty root volume
 	Tags         model.Tags
 
 	Platform   string // model.PlatformWindows or empty
@@ -98,7 +99,13 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	if err := addMachine(tx, i, in); err != nil {
 		return nil, err
 	}
-	if root := rootVolume(i); in.RootGiB > root.shape.SizeGiB {
+	if in.ISO {
+		if !tx.Knows(10) {
+			return nil, store.ErrUpgrading
+		}
+		i.ISO, i.Hardware = true, model.HardwareCompatible
+	}
+	if root := rootVolume(i); in.RootGiB > root.from.sizeGiB {
 		var err error
 		if root.shape, err = shapeOf(root.shape.Type, int64(in.RootGiB), shapeRequest{}); err != nil {
 			return nil, err
@@ -315,6 +322,9 @@ func imageMapping(i *model.Image) []*gen.BlockDeviceMapping {
 			VolumeType: &root.shape.Type, Iops: rate(root.shape.IOPS), Throughput: rate(root.shape.ThroughputMiB), Encrypted: &i.Encrypted,
 		},
 	}}
+	if i.ISO {
+		out = isoMappings(out[0], i)
+	}
 	for _, d := range i.Devices {
 		out = append(out, &gen.BlockDeviceMapping{DeviceName: &d.Device, Ebs: &gen.EbsBlockDevice{
 			DeleteOnTermination: &d.DeleteOnTermination, SnapshotId: ptr.NonZero(d.SnapshotID), VolumeSize: new(int64(d.Shape.SizeGiB)),

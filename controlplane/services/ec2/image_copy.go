@@ -60,6 +60,10 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 		next.Tags = userTagsOf(of.Tags)
 		maps.Copy(next.Tags, tags["image"])
 	}
+	next.Hardware = model.StoredHardware(of.HardwareSet()) // the copy may lack the tag
+	if err := checkHardwareTags(c, next.Arch, tags["image"]); err != nil {
+		return nil, err
+	}
 	copied := func(id string) (string, error) {
 		s := store.Snapshots.Get(c, id)
 		if s == nil && ptr.Val(in.Encrypted) {

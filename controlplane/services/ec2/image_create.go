@@ -2,6 +2,7 @@ package ec2
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -69,6 +70,9 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 	}
 	image := imageOf(c, i, v)
 	image.ID, image.Owned, image.Name, image.Description, image.Tags = ids.New(ids.Image), c.Owner(), *in.Name, ptr.Val(in.Description), tags["image"].Clone()
+	if err := checkHardwareTags(c, image.Arch, image.Tags); err != nil {
+		return nil, err
+	}
 	reboot := state == model.StateRunning && !ptr.Val(in.NoReboot)
 	of := imageMaker{c: c, image: image, snapshot: model.Snapshot{
 		Description: "Created by CreateImage(" + i.ID + ") for " + image.ID, Tags: tags["snapshot"], Rebooted: reboot, Moment: ids.New(ids.Snapshot),
@@ -87,7 +91,8 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 	return &gen.CreateImageResult{ImageId: &image.ID}, store.Images.Put(c.Tx, image)
 }
 
-// imageOf describes an instance's content, as far as its own image does.
+// imageOf describes an instance's content, as far as its own image does. The host replaces the UEFI variables with the
+// instance's when it completes the root's snapshot.
 func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 	out := &model.Image{
 		VirtualBytes: int64(v.SizeGiB) << 30, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: defaultBootMode(i.Arch), ENASupport: true,
@@ -96,7 +101,11 @@ func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 	if base := store.Images.Get(c, i.ImageID); base != nil {
 		out.BootMode, out.SecureBoot, out.TPM, out.IMDSSupport = base.BootMode, base.SecureBoot, base.TPM, base.IMDSSupport
 		out.UefiData = base.UefiData
+		if base.ISO { // the system was installed for one kind of firmware
+			out.BootMode = currentBootMode(i)
+		}
 	}
+	out.Hardware = model.StoredHardware(i.HardwareSet())
 	return out
 }
 
@@ -113,13 +122,13 @@ func (m *imageMaker) of(v *model.Volume) (*model.Snapshot, error) {
 	return beginSnapshot(m.c, v, s)
 }
 
-// volumes takes all that the mappings do not leave out, with what they say of these, and what they add.
+// volumes takes all but CDs and those that the mappings leave out, with what they say of these, and what they add.
 func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*gen.BlockDeviceMapping) error {
 	said := map[string]*gen.BlockDeviceMapping{}
 	for _, x := range mappings {
 		said[attachmentPoint(*x.DeviceName)] = x
 	}
-	data := lifecycle.DataVolumes(m.c, i)
+	data := slices.DeleteFunc(lifecycle.DataVolumes(m.c, i), (*model.Volume).IsCD)
 	ofRoot := rootMapping(mappings, i.RootDevice, kit.Map(data, func(v *model.Volume) string { return v.Device }))
 	if err := m.root(root, ofRoot); err != nil {
 		return err

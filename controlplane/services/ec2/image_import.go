@@ -20,7 +20,7 @@ import (
 )
 
 // importFormats are those that a request may name, and what the disk must then be. An OVA is an archive with any disk.
-var importFormats = map[string]string{"": "", "OVA": "", "RAW": "raw", "VMDK": "vmdk", "VHD": "vhd", "VHDX": "vhdx", "QCOW2": "qcow2", "VDI": "vdi"}
+var importFormats = map[string]string{"": "", "OVA": "", "RAW": "raw", "VMDK": "vmdk", "VHD": "vhd", "VHDX": "vhdx", "QCOW2": "qcow2", "VDI": "vdi", "ISO": "iso"}
 
 const (
 	maxURL       = 4096
@@ -30,7 +30,7 @@ const (
 // checkDisk refuses what a request cannot say of where a disk's file is.
 func checkDisk(format, address *string, in *gen.UserBucket) error {
 	if _, ok := importFormats[strings.ToUpper(ptr.Val(format))]; !ok {
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2 or VDI.", apierr.Clip(*format))
+		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Format is invalid. Expecting OVA, RAW, VMDK, VHD, VHDX, QCOW2, VDI or ISO.", apierr.Clip(*format))
 	}
 	switch {
 	case address != nil && in != nil:
@@ -56,6 +56,9 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
 	shown = model.TaskDisk{Format: strings.ToUpper(ptr.Val(format)), URL: ptr.Val(address)}
 	from.Format = importFormats[shown.Format]
+	if from.Format == "iso" && !c.Knows(10) {
+		return from, shown, store.ErrUpgrading
+	}
 	if in != nil {
 		shown.Bucket, shown.Key = *in.S3Bucket, *in.S3Key
 	} else if u, err := url.Parse(shown.URL); err == nil && u.Scheme == "s3" {
@@ -179,6 +182,9 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 		device := importedDevice(i, d)
 		if err := checkDevice(device); err != nil {
 			return err
+		}
+		if device == model.CDDevices[0] || i == 0 && model.IsCDDevice(device) {
+			return apierr.New("InvalidParameterValue", "Omit the DeviceName '%s'. ISO files are put into the CD drives in their order.", device)
 		}
 		if devices[device] {
 			return apierr.New("InvalidParameterValue", "The device '%s' is specified in more than one disk container.", apierr.Clip(device))

@@ -27,6 +27,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if err != nil {
 		return nil, err
 	}
+	in, iso := isoAsRoot(in)
 	base, err := contentOf(c, in)
 	if err != nil {
 		return nil, err
@@ -68,8 +69,12 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 	if next.Devices, err = imageDevices(c, others, next.RootDevice); err != nil {
 		return nil, err
 	}
+	settings, err := registerHardware(c, &next, base, iso, ofRoot.Ebs)
+	if err != nil {
+		return nil, err
+	}
 	root := rootVolume(&next)
-	if err := root.mapped(c, ofRoot.Ebs); err != nil {
+	if err := root.mapped(c, settings); err != nil {
 		return nil, err
 	}
 	next.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
@@ -121,5 +126,9 @@ func contentOf(c *action.Call, in *gen.RegisterImageRequest) (*model.Image, erro
 	if err != nil {
 		return nil, err
 	}
-	return &model.Image{Arch: ptr.Or(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}, nil
+	base := &model.Image{Arch: ptr.Or(in.Architecture, "x86_64"), SnapshotID: snapshot, VirtualBytes: int64(from.sizeGiB) << 30}
+	if s := store.Snapshots.Get(c, snapshot); s != nil && s.Import.ISO {
+		base.ISO, base.BootMode = true, s.Import.BootMode
+	}
+	return base, nil
 }

@@ -174,7 +174,7 @@ func TestImageTasksThatAreRefused(t *testing.T) {
 		{"InvalidParameter", "--image-bucket", "ImportSnapshot", disk("DiskContainer.Url", "s3://others/x")},
 		{"InvalidParameterCombination", "UserBucket", "ImportSnapshot", disk("DiskContainer.Url", diskURL, "DiskContainer.UserBucket.S3Bucket", "disks")},
 		{"MissingParameter", "S3Key", "ImportSnapshot", disk("DiskContainer.UserBucket.S3Bucket", "disks")},
-		{"InvalidParameterValue", "QCOW2", "ImportSnapshot", []string{"DiskContainer.Format", "ISO", "DiskContainer.Url", diskURL}},
+		{"InvalidParameterValue", "QCOW2", "ImportSnapshot", []string{"DiskContainer.Format", "DMG", "DiskContainer.Url", diskURL}},
 		{"MissingParameter", "DiskContainers", "ImportImage", nil},
 		{"InvalidConversionTaskId", "", "CancelImportTask", []string{"ImportTaskId", "import-ami-0123456789abcdef0"}},
 		{"InvalidParameterValue", "DiskImageFormat", "ExportImage", []string{"ImageId", c.image, "DiskImageFormat", "VDI", "S3ExportLocation.S3Bucket", "disks"}},

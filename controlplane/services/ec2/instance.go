@@ -153,7 +153,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		KeyName: ptr.NonZero(i.KeyName), LaunchTime: &i.LaunchTime, Monitoring: monitoring(i), Architecture: &i.Arch, ClientToken: &i.ClientToken,
 		Placement:      a.toPlacement(i),
 		PrivateDnsName: empty, PublicDnsName: empty, ProductCodes: []*gen.ProductCode{}, State: toState(i.state),
-		StateTransitionReason: new(transition(i)), StateReason: stateReason(i), EbsOptimized: &i.EBSOptimized, EnaSupport: yes,
+		StateTransitionReason: new(transition(i)), StateReason: stateReason(i), EbsOptimized: &i.EBSOptimized, EnaSupport: new(i.hasVirtio()),
 		Hypervisor: hypervisorXen, VirtualizationType: virtualizationHVM, RootDeviceName: &i.RootDevice, RootDeviceType: rootDeviceEBS,
 		BlockDeviceMappings: []*gen.InstanceBlockDeviceMapping{}, NetworkInterfaces: []*gen.InstanceNetworkInterface{},
 		SecurityGroups: []*gen.GroupIdentifier{}, Tags: resource.ToTags(i.Tags), CpuOptions: a.cpuOptions(i),

@@ -235,6 +235,9 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.volumes, err = launchVolumes(c, in.BlockDeviceMappings, l.image); err != nil {
 		return nil, err
 	}
+	if err := l.checkPeripherals(c); err != nil {
+		return nil, err
+	}
 	if l.credits, err = credits(in.CreditSpecification, l.instanceType); err != nil {
 		return nil, err
 	}
@@ -318,6 +321,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
 	l.requireLANs(&request)
+	if l.needsPeripherals() {
+		request.Features = append(request.Features, model.FeaturePeripherals)
+	}
 	near, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -352,6 +358,9 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 	if why.NoFirmware() {
 		return noFirmware(zones)
 	}
+	if why.NoCDDrives() {
+		return noCDDrives(zones)
+	}
 	advice := noNodeAdvice(why)
 	if why.TooFewCPUs() { // this reveals nothing about other accounts' instances
 		advice = " The type has more vCPUs than any available host has CPUs. Choose a type with fewer vCPUs."
@@ -377,6 +386,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
 		CPUClass: l.instanceType.cpuClass(),
 	}
+	l.withPeripherals(i)
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey
 	}

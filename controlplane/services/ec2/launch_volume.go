@@ -30,9 +30,9 @@ type volumeSpec struct {
 
 // rootVolume is the one that an image's instances get unless a launch says otherwise.
 func rootVolume(image *model.Image) volumeSpec {
-	s := volumeSpec{
-		device: image.RootDevice, root: true, delete: true, from: content{image.SnapshotID, image.Digest, sizeGiB(image)},
-		shape: model.VolumeShape{Type: defaultVolumeType, SizeGiB: sizeGiB(image), IOPS: model.GP3IOPS, ThroughputMiB: model.GP3ThroughputMiB},
+	s := contentVolume(image, image.RootDevice)
+	if s.root = true; image.ISO {
+		s.from, s.shape.SizeGiB = content{}, isoRootGiB
 	}
 	if image.Root.Device != "" {
 		s.shape, s.delete = image.Root.Shape, image.Root.DeleteOnTermination
@@ -44,6 +44,9 @@ func rootVolume(image *model.Image) volumeSpec {
 // first.
 func imageVolumes(c *action.Call, image *model.Image) ([]volumeSpec, error) {
 	out := []volumeSpec{rootVolume(image)}
+	if image.ISO {
+		out = append(out, contentVolume(image, model.CDDevices[0]))
+	}
 	for _, d := range image.Devices {
 		s := volumeSpec{device: d.Device, shape: d.Shape, delete: d.DeleteOnTermination, encryption: encryption{d.Encrypted, d.KMSKey}}
 		if made := store.Snapshots.Get(c, d.SnapshotID); made != nil { // whoever's: the image is the caller's to use
@@ -139,6 +142,8 @@ func (s *volumeSpec) mapped(c *action.Call, e *gen.EbsBlockDevice) (err error) {
 		switch {
 		case err != nil:
 			return err
+		case s.root && s.from.snapshot == "":
+			return invalid("The root device '%s' of an ISO starts empty, and cannot use a snapshot.", s.device)
 		case s.root:
 			return invalid("The root device '%s' must use the image's snapshot, '%s'.", s.device, s.from.snapshot)
 		}

@@ -50,6 +50,9 @@ func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.Vo
 	if err := a.takesVolume(i, v, *in.Device); err != nil {
 		return nil, err
 	}
+	if err := checkInsert(c, i.Instance, *in.Device); err != nil {
+		return nil, err
+	}
 	if err := opensVolume(c, v); err != nil {
 		return nil, err
 	}
@@ -142,6 +145,9 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 		return nil, apierr.New("OperationNotPermitted", "Unable to detach root volume '%s' from instance '%s'", v.ID, i.ID)
 	}
 	if err := resource.CheckNotHibernated(c, i.ID); err != nil {
+		return nil, err
+	}
+	if err := checkUnplug(c, i.Instance, v); err != nil {
 		return nil, err
 	}
 	out := toVolumeAttachment(v)

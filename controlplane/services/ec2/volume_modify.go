@@ -43,6 +43,8 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	switch {
 	case v.State != model.VolumeInUse && v.State != model.VolumeAvailable:
 		return nil, apierr.New("IncorrectState", "Volume '%s' is '%s'. Only volumes that are 'available' or 'in-use' can be modified.", v.ID, v.State)
+	case v.IsCD():
+		return nil, apierr.New("IncorrectState", "Volume '%s' is in a CD drive. Detach it before you modify it.", v.ID)
 	case v.Change.Running():
 		return nil, apierr.New("IncorrectModificationState", "Cannot modify volume '%s' while it is being modified.", v.ID)
 	case size < int64(v.SizeGiB):

@@ -102,6 +102,10 @@ func newRoot(c *action.Call, i *model.Instance, old *model.Volume, t *model.Root
 		return rootOfImage(c, i, t.Image)
 	}
 	if t.Snapshot == "" || t.Snapshot == t.LaunchSnapshot {
+		if t.LaunchSnapshot == "" && t.LaunchDigest == "" {
+			return content{}, apierr.New("InvalidParameterValue",
+				"The instance '%s' was launched with an empty root volume. Specify a snapshot or an image.", i.ID)
+		}
 		s := store.Snapshots.Get(c, t.LaunchSnapshot)
 		if t.LaunchDigest == "" && (s == nil || s.State != model.SnapshotCompleted) {
 			return content{}, apierr.New("InvalidSnapshot.NotFound",
@@ -127,6 +131,9 @@ func rootOfImage(c *action.Call, i *model.Instance, id string) (content, error) 
 	}
 	if image.State != imageAvailable {
 		return content{}, apierr.New("IncorrectState", "The image '%s' is %s. It must be 'available' to replace a root volume.", image.ID, image.State)
+	}
+	if image.ISO {
+		return content{}, apierr.New("InvalidParameterValue", "The image '%s' is an ISO, and has no content for a root volume.", image.ID)
 	}
 	if image.Arch != i.Arch {
 		return content{}, apierr.New("InvalidParameterValue",

@@ -12,12 +12,17 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// disks adds the volumes as virtio disks. The guest starts from the first, and from no other.
+// disks adds the volumes other than CDs. The guest starts from the first, and from no other.
 func disks(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	d.IOThreads = uint(spec.IOThreads)
 	for i, v := range spec.Disks {
+		if v.IsCD() {
+			continue
+		}
 		disk := newDisk(v, freeName(d.Devices.Disks, v.Name))
-		if !spec.IdleIOThreads {
+		if spec.Compatible && !v.Hotplugged {
+			disk.Target = nextSATATarget(d)
+		} else if !spec.IdleIOThreads {
 			disk.Driver.IOThread = nextIOThread(d)
 		}
 		if i == 0 {

@@ -11,7 +11,7 @@ import (
 type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
 // devices are all that a guest has, in the order of their PCI slots. Ports come last: they count the others.
-var devices = []device{smbios, loader, cpu, hyperV, disks, nics, console, display, rng, balloon, panics, tpm, guestAgent, tuning, ports}
+var devices = []device{smbios, loader, cpu, hyperV, disks, cdDrives, nics, console, display, tablet, rng, balloon, panics, tpm, guestAgent, tuning, ports}
 
 // DomainXML returns the definition of a guest. Nothing in it is left for libvirt or
 // QEMU to find out by looking into a file that a guest has written.

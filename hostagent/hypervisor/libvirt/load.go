@@ -81,8 +81,12 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 	if disk.Alias == nil {
 		return errors.New("the disk has no name in QEMU")
 	}
+	device := "/machine/peripheral/" + disk.Alias.Name
+	if !onSATA(disk) {
+		device += "/virtio-backend"
+	}
 	command, err := json.Marshal(map[string]any{"execute": "human-monitor-command", "arguments": map[string]string{
-		"command-line": `qemu-io -d /machine/peripheral/` + disk.Alias.Name + `/virtio-backend "flush"`,
+		"command-line": `qemu-io -d ` + device + ` "flush"`,
 	}})
 	if err != nil {
 		return err

@@ -11,7 +11,11 @@ import (
 // has no network boot.
 func nics(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	for _, n := range spec.NICs {
-		d.Devices.Interfaces = append(d.Devices.Interfaces, newNIC(n))
+		i := newNIC(n)
+		if spec.Compatible {
+			asE1000E(&i)
+		}
+		d.Devices.Interfaces = append(d.Devices.Interfaces, i)
 	}
 }
 
@@ -56,12 +60,22 @@ func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 }
 
-// onPorts counts the devices that take a PCIe root port: all of virtio. Channels share one controller.
+// onPorts counts the devices that take a PCIe root port: all of virtio, e1000e and xHCI. Channels share one controller.
 // A test names a device that is missing here.
 func onPorts(d *libvirtxml.DomainDeviceList) int {
-	n := len(d.Disks) + len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
+	n := len(d.Interfaces) + len(d.RNGs) + min(len(d.Channels), 1)
 	if len(d.Videos) > 0 && d.Videos[0].Model.Type == "virtio" {
 		n++
+	}
+	for _, disk := range d.Disks {
+		if !isDrive(disk) && !onSATA(disk) {
+			n++
+		}
+	}
+	for _, c := range d.Controllers {
+		if c.Type == "scsi" || c.Model == xhci {
+			n++
+		}
 	}
 	if d.MemBalloon != nil {
 		n++

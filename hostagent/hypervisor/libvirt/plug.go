@@ -27,7 +27,7 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	var call plugCall
 	switch dev := dev.(type) {
 	case hypervisor.NIC:
-		call, err = plugNIC(have.Interfaces, dev, want)
+		call, err = plugNIC(have, dev, want)
 	case hypervisor.Disk:
 		call, err = plugDisk(def, dev, want)
 	}
@@ -87,13 +87,17 @@ func detach(device string) plugCall {
 	}
 }
 
-func plugNIC(have []libvirtxml.DomainInterface, nic hypervisor.NIC, want hypervisor.DeviceState) (plugCall, error) {
+func plugNIC(devices *libvirtxml.DomainDeviceList, nic hypervisor.NIC, want hypervisor.DeviceState) (plugCall, error) {
+	have := devices.Interfaces
 	at := slices.IndexFunc(have, hasMAC(nic.MAC))
 	switch {
 	case at < 0 && want == hypervisor.Gone:
 		return nil, nil
 	case at < 0:
 		i := newNIC(nic)
+		if isCompatible(devices) {
+			asE1000E(&i)
+		}
 		i.Link = link(want)
 		text, err := i.Marshal()
 		return attach(text), err
@@ -116,6 +120,9 @@ func plugNIC(have []libvirtxml.DomainInterface, nic hypervisor.NIC, want hypervi
 
 func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
 	have := def.Devices.Disks
+	if disk.IsCD() {
+		return changeMedium(have, disk, want)
+	}
 	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial })
 	switch {
 	case at < 0 && want != hypervisor.Up:
@@ -215,6 +222,11 @@ func readParts(definition string, g *hypervisor.Guest) error {
 		} `xml:"devices>interface"`
 		Disks []struct {
 			Serial string `xml:"serial"`
+			Device string `xml:"device,attr"`
+			Source struct {
+				File string `xml:"file,attr"`
+				Name string `xml:"name,attr"`
+			} `xml:"source"`
 		} `xml:"devices>disk"`
 	}
 	if err := xml.Unmarshal([]byte(definition), &def); err != nil {
@@ -225,7 +237,9 @@ func readParts(definition string, g *hypervisor.Guest) error {
 		g.NICs[n.MAC.Address] = linkState(n.Link.State)
 	}
 	for _, d := range def.Disks {
-		g.Disks[d.Serial] = hypervisor.Up
+		if d.Device != "cdrom" || d.Source.File != "" || d.Source.Name != "" {
+			g.Disks[d.Serial] = hypervisor.Up
+		}
 	}
 	return nil
 }

@@ -213,7 +213,7 @@ func restored(prefix, saved string, spec hypervisor.Spec) (def *libvirtxml.Domai
 		}
 	}
 	for _, disk := range disks {
-		if slices.ContainsFunc(was.Devices.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial }) {
+		if slices.ContainsFunc(was.Devices.Disks, func(d libvirtxml.DomainDisk) bool { return d.Serial == disk.Serial && !isEmptyDrive(d) }) {
 			spec.Disks = append(spec.Disks, disk)
 		} else {
 			later = append(later, disk)

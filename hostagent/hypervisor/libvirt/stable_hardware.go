@@ -12,6 +12,9 @@ import (
 // inherit returns the definition of spec with what a guest that has run under another definition has seen of its machine.
 func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*libvirtxml.Domain, error) {
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
+	if x := theirs.Devices; x != nil {
+		spec.Compatible, spec.CDDrives = isCompatible(x), slices.ContainsFunc(x.Disks, isDrive)
+	}
 	// The guest cannot tell which thread serves a disk, so this host decides that. libvirt insists on the number of threads.
 	spec.IdleIOThreads = spec.IdleIOThreads || spec.IOThreads == 0
 	spec.IOThreads = int(theirs.IOThreads)
@@ -40,7 +43,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	if theirs.Features != nil {
 		d.Features.GIC = theirs.Features.GIC
 	}
-	y.Controllers, y.Videos = x.Controllers, x.Videos
+	y.Controllers, y.Videos, y.Inputs = x.Controllers, x.Videos, usbInputs(x)
 	inheritHyperV(&d, theirs)
 	y.Graphics = nil
 	if len(x.Graphics) == 1 && x.Graphics[0].VNC != nil { // it has the display that it was started with
@@ -53,7 +56,13 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 		if at < 0 {
 			return nil, fmt.Errorf("the guest has no disk %s", y.Disks[i].Serial)
 		}
-		y.Disks[i].Address, y.Disks[i].Target = x.Disks[at].Address, x.Disks[at].Target
+		if isEmptyDrive(x.Disks[at]) != isEmptyDrive(y.Disks[i]) {
+			return nil, fmt.Errorf("the content of the guest's drive %s differs from the assigned CDs", y.Disks[i].Serial)
+		}
+		y.Disks[i].Address, y.Disks[i].Target, y.Disks[i].Boot = x.Disks[at].Address, x.Disks[at].Target, x.Disks[at].Boot
+		if onSATA(y.Disks[i]) {
+			y.Disks[i].Driver.IOThread = nil
+		}
 	}
 	for i := range y.Interfaces {
 		at := slices.IndexFunc(x.Interfaces, hasMAC(y.Interfaces[i].MAC.Address)) // libvirt has them in the order in which they came

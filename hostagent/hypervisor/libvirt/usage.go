@@ -115,6 +115,7 @@ func readUsage(l *golibvirt.Libvirt, dom golibvirt.Domain) (out hypervisor.Usage
 	if err := def.Unmarshal(text); err != nil {
 		return out, err
 	}
+	def.Devices.Disks = slices.DeleteFunc(def.Devices.Disks, isDrive)
 	// Block statistics in bulk can crash QEMU during a pull: see pull.go.
 	loading := slices.ContainsFunc(def.Devices.Disks, served)
 	what := golibvirt.DomainStatsBalloon | golibvirt.DomainStatsVCPU

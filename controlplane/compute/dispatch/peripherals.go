@@ -1,0 +1,53 @@
+package dispatch
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func toPeripherals(p model.Peripherals) *agentpb.Peripherals {
+	if p == (model.Peripherals{}) {
+		return nil
+	}
+	return &agentpb.Peripherals{Tablet: p.Tablet, Compatible: p.Compatible, CdDrives: p.CDDrives, BootCd: p.BootCD}
+}
+
+func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
+	return model.Peripherals{Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd()}
+}
+
+// cd marks a volume that is in a CD drive. While its guest migrates to a host with other storage, that host copies the file.
+func (a *assigner) cd(v *model.Volume, out *agentpb.Volume) {
+	if out.Cd = v.IsCD(); !out.Cd || v.Arriving {
+		return
+	}
+	to := lifecycle.IncomingMigration(a.r, v.Instance)
+	if to == nil || a.sameStorage(to.Move.From, to.Host) {
+		return
+	}
+	if !out.Incoming {
+		out.CdTo = to.Host
+	} else if from := store.Hosts.Get(a.r, to.Move.From); from != nil {
+		// The number tells this copy from a file of an earlier migration. The volume's own moves are positive.
+		out.CdFrom = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: -to.Created.UnixNano()}
+	}
+}
+
+// uefiRootOf reports whether a volume is the root of an instance that boots by UEFI.
+func (a *assigner) uefiRootOf(v *model.Volume) bool {
+	i := store.Instances.Get(a.r, v.Instance)
+	return i != nil && i.RootVolume == v.ID && slices.Contains(i.Firmware, model.FirmwareUEFI)
+}
+
+// reportsVariables reports whether a snapshot is the root of a new image that is to have its instance's UEFI variables.
+func (a *assigner) reportsVariables(s *model.Snapshot) bool {
+	if s.Moment == "" {
+		return false
+	}
+	v := store.Volumes.Get(a.r, s.Volume)
+	return v != nil && a.uefiRootOf(v) && lifecycle.ImageAwaiting(a.r, s) != nil
+}

@@ -1,0 +1,105 @@
+package ec2
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// checkHardwareTags validates the tags that choose the devices of an instance, or of an image's instances.
+func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
+	set, hasSet := tags[model.TagHardware]
+	boot, hasBoot := tags[model.TagBoot]
+	switch {
+	case hasSet && set != model.HardwareVirtio && set != model.HardwareCompatible:
+		return invalidTag(model.TagHardware, set, "Expecting virtio or compatible.")
+	case hasBoot && boot != model.BootDisk && boot != model.BootCDROM:
+		return invalidTag(model.TagBoot, boot, "Expecting disk or cdrom.")
+	case set == model.HardwareCompatible && arch == "arm64":
+		return invalidTag(model.TagHardware, set, "An arm64 instance has no SATA, so it supports only virtio.")
+	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(10):
+		return store.ErrUpgrading
+	}
+	return nil
+}
+
+// checkNewHardwareTags is checkHardwareTags for tags that are added to a resource of any type.
+func checkNewHardwareTags(c *action.Call, id string, tags model.Tags) error {
+	if i := store.Instances.Get(c, id); i != nil {
+		return checkHardwareTags(c, i.Arch, tags)
+	}
+	if i := store.Images.Get(c, id); i != nil {
+		return checkHardwareTags(c, i.Arch, tags)
+	}
+	return nil
+}
+
+// withPeripherals sets the fields that decide the devices of a launch's instance, and returns it.
+func (l *launch) withPeripherals(i *model.Instance) *model.Instance {
+	i.ImageHardware = model.StoredHardware(l.image.HardwareSet())
+	i.CDDrives = slices.ContainsFunc(l.volumes, func(s volumeSpec) bool { return model.IsCDDevice(s.device) })
+	return i
+}
+
+// needsPeripherals reports whether the instances of a launch have CDs or compatible hardware.
+func (l *launch) needsPeripherals() bool {
+	i := l.withPeripherals(&model.Instance{Arch: l.image.Arch, Tags: l.tags["instance"]})
+	return slices.Contains(i.Needs(), model.FeaturePeripherals)
+}
+
+// checkPeripherals validates what a launch says about its instances' devices.
+func (l *launch) checkPeripherals(c *action.Call) error {
+	if err := checkHardwareTags(c, l.image.Arch, l.tags["instance"]); err != nil {
+		return err
+	}
+	if l.needsPeripherals() && !c.Knows(10) {
+		return store.ErrUpgrading
+	}
+	return nil
+}
+
+func noCDDrives(zones []string) error {
+	return apierr.New("Unsupported",
+		"The requested configuration is currently not supported: the instance needs CD drives or compatible hardware, and the "+
+			"available hosts in the Availability Zone (%s) run an older release without them. Ask the operator to upgrade the hosts.",
+		strings.Join(zones, ", "))
+}
+
+// checkInsert refuses a CD for a guest that booted without drives.
+func checkInsert(c *action.Call, i *model.Instance, device string) error {
+	if !model.IsCDDevice(device) {
+		return nil
+	}
+	if !c.Knows(10) {
+		return store.ErrUpgrading
+	}
+	if has, booted := lifecycle.BootedPeripherals(c, i); booted && !has.CDDrives {
+		return apierr.New("IncorrectInstanceState",
+			"The instance '%s' was started without CD drives. Stop it without hibernation, insert the CD, and start it again. "+
+				"It then keeps its drives.", i.ID)
+	}
+	return nil
+}
+
+// checkUnplug refuses to detach a SATA disk from a running guest, because QEMU cannot remove it.
+func checkUnplug(c *action.Call, i *model.Instance, v *model.Volume) error {
+	if has, booted := lifecycle.BootedPeripherals(c, i); booted && has.Compatible && !v.Hotplugged && !v.IsCD() {
+		return apierr.New("IncorrectInstanceState",
+			"The volume '%s' is a SATA disk of the instance '%s', and cannot be detached while the instance runs. Stop the instance first.",
+			v.ID, i.ID)
+	}
+	return nil
+}
+
+// hasVirtio reports whether an instance has virtio hardware now, or else at its next start. It is shown as EnaSupport.
+func (i *instanceRow) hasVirtio() bool {
+	if b := i.boot; b != nil && b.Phase < model.PhaseEnded {
+		return !b.Hardware.Peripherals.Compatible
+	}
+	return i.HardwareSet() == model.HardwareVirtio
+}

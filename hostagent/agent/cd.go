@@ -1,0 +1,76 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/console"
+	"github.com/micacloud/mica/hostagent/firmware"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// copyCD copies a CD from the host of a guest that migrates here. libvirt does not copy read-only disks.
+func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
+	if have, err := a.cfg.Images.Arrived(want.Id); err != nil || have == want.CdFrom.Move {
+		return err
+	}
+	if a.mover == nil {
+		return errors.New("this host does not accept volumes from other hosts")
+	}
+	copied := a.fetches.wait(ctx, "cd "+want.Id, func(ctx context.Context, _ string) error {
+		err := a.take(ctx, want, want.CdFrom)
+		if err == nil && a.set.Volume(want.Id) == nil { // the migration was given up meanwhile
+			return errors.Join(boot.ErrNotYet, a.deleteVolume(want.Id))
+		}
+		return err
+	})
+	if copied == nil {
+		return boot.ErrNotYet
+	}
+	return copied.err
+}
+
+// readerOf returns the guest through which a volume is read for a snapshot. A CD is read as a file, without the guest: it cannot
+// change, and QEMU cannot put a bitmap into it.
+func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
+	if s.a.set.Volume(volume).GetCd() {
+		return snapshot.Guest{}
+	}
+	return g
+}
+
+// promptWatch is for how long after its start a guest's console is read every second for a CD's prompt. Windows waits about
+// five seconds for a key.
+const promptWatch = 3 * time.Minute
+
+// cdPrompts records the epoch of each instance in which a CD's prompt was answered.
+type cdPrompts struct{ answered sync.Map }
+
+// answerCDPrompt presses a key if a UEFI guest's CD asks for one, and reports whether to look again soon. It answers once in each
+// boot, so that an installer that reboots continues from the disk. With a BIOS, Windows asks only if the disk can boot.
+func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool) {
+	keyboard, can := a.cfg.Hypervisor.(hypervisor.Keyboard)
+	hasCD := slices.ContainsFunc(b.Disks, func(d *agentpb.Disk) bool { return a.set.Volume(d.VolumeId).GetCd() })
+	if !can || !hasCD || !slices.Contains(b.Firmware, firmware.UEFI) {
+		return false
+	}
+	if epoch, _ := a.cdPrompts.answered.Load(b.InstanceId); epoch == b.Epoch {
+		return false
+	}
+	out, at, err := a.said(b.InstanceId)
+	if err == nil && at.UnixNano() >= b.AcceptedUnixNano && console.AsksForKey(out) {
+		if err := keyboard.PressEnter(ctx, b.InstanceId, b.Epoch); err != nil {
+			a.cfg.Log.Warn("cannot press a key to boot a guest from its CD", "instance_id", b.InstanceId, "boot", b.Epoch, "err", err)
+			return true
+		}
+		a.cdPrompts.answered.Store(b.InstanceId, b.Epoch)
+		return false
+	}
+	return time.Since(time.Unix(0, b.AcceptedUnixNano)) < promptWatch
+}

@@ -1,0 +1,120 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// cdBus returns the bus of a guest's CD drives. q35 always has a SATA controller, for which every installer has a driver.
+// arm64's machine has none.
+func cdBus(spec hypervisor.Spec) string {
+	if spec.ARM64() {
+		return "scsi"
+	}
+	return "sata"
+}
+
+// cdDrives adds the CD drives with their media, and sets the boot order. SATA has no hot-plug, so the drives exist from
+// the start and only their media change.
+//
+// The root disk comes first unless the spec says otherwise. The firmware passes over an empty disk, so an installer boots
+// until it has written the disk, and never after that.
+func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if !spec.CDDrives {
+		return
+	}
+	bus := cdBus(spec)
+	if bus == "scsi" {
+		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "scsi", Model: "virtio-scsi"})
+	}
+	order := []*libvirtxml.DomainDeviceBoot{}
+	for n, serial := range hypervisor.CDSerials {
+		drive := libvirtxml.DomainDisk{
+			Device: "cdrom", Serial: serial, ReadOnly: &libvirtxml.DomainDiskReadOnly{},
+			Target: &libvirtxml.DomainDiskTarget{Dev: portName(firstCDPort + n), Bus: bus},
+		}
+		var medium hypervisor.Disk
+		if at := slices.IndexFunc(spec.Disks, func(d hypervisor.Disk) bool { return d.Serial == serial }); at >= 0 {
+			medium = spec.Disks[at]
+		}
+		// Every arm64 guest has drives, and its firmware would scan all SCSI targets for each drive in the boot order.
+		if medium.Path != "" || bus == "sata" {
+			drive.Boot = &libvirtxml.DomainDeviceBoot{}
+			order = append(order, drive.Boot)
+		}
+		d.Devices.Disks = append(d.Devices.Disks, withMedium(drive, medium))
+	}
+	if root := d.Devices.Disks[0].Boot; spec.BootCD {
+		order = append(order, root)
+	} else {
+		order = slices.Insert(order, 0, root)
+	}
+	for n, boot := range order {
+		boot.Order = uint(n + 1)
+	}
+}
+
+// withMedium returns a drive that holds a volume, or an empty drive if the volume has no path.
+func withMedium(drive libvirtxml.DomainDisk, v hypervisor.Disk) libvirtxml.DomainDisk {
+	drive.Driver = &libvirtxml.DomainDiskDriver{Name: "qemu", Type: "raw"}
+	drive.Source, drive.BackingStore, drive.Auth, drive.Encryption = nil, nil, nil, nil
+	if v.Path != "" {
+		drive.Driver.Type, drive.Source, drive.BackingStore = v.Format, source(v), backing(v.Backing)
+	}
+	return drive
+}
+
+func isDrive(d libvirtxml.DomainDisk) bool { return d.Device == "cdrom" }
+
+// isEmptyDrive reports whether a device is a CD drive without a medium. A medium that the guest has ejected stays in the open
+// tray, and still counts.
+func isEmptyDrive(d libvirtxml.DomainDisk) bool {
+	s := d.Source
+	return isDrive(d) && (s == nil || (s.File == nil || s.File.File == "") && (s.Network == nil || s.Network.Name == ""))
+}
+
+// changeMedium inserts or ejects a CD, even if the guest has locked the tray.
+func changeMedium(have []libvirtxml.DomainDisk, cd hypervisor.Disk, want hypervisor.DeviceState) (plugCall, error) {
+	at := slices.IndexFunc(have, func(d libvirtxml.DomainDisk) bool { return d.Serial == cd.Serial })
+	inserted := at >= 0 && !isEmptyDrive(have[at])
+	switch {
+	case inserted == (want == hypervisor.Up):
+		return nil, nil
+	case at < 0:
+		return nil, errors.New("the guest has no CD drives; stop and start the instance to add them")
+	case inserted:
+		cd = hypervisor.Disk{}
+	case cd.Path == "":
+		return nil, errors.New("the CD is not in the guest's drive")
+	}
+	drive := withMedium(have[at], cd)
+	drive.Target.Tray = ""
+	text, err := drive.Marshal()
+	return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+		return l.DomainUpdateDeviceFlags(dom, text, golibvirt.DomainDeviceModifyLive|golibvirt.DomainDeviceModifyForce)
+	}, err
+}
+
+var _ hypervisor.Keyboard = (*Driver)(nil)
+
+// PressEnter implements hypervisor.Keyboard.
+func (d *Driver) PressEnter(ctx context.Context, instance string, epoch int64) error {
+	const keyEnter = 28 // in Linux's input-event-codes.h
+	dom, _, err := d.domainNow(ctx, instance, epoch)
+	if err == nil {
+		err = noGuest(d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+			return l.DomainSendKey(dom, uint32(golibvirt.KeycodeSetLinux), 0, []uint32{keyEnter}, 0)
+		}))
+	}
+	if err != nil {
+		return fmt.Errorf("press a key in %s/%d: %w", instance, epoch, err)
+	}
+	return nil
+}

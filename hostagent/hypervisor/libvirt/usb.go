@@ -1,0 +1,46 @@
+package libvirt
+
+import (
+	"slices"
+
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+const (
+	xhci = "qemu-xhci"
+	// usbPorts is QEMU's maximum. With fewer, libvirt would add a hub to a guest with many devices.
+	usbPorts = 15
+)
+
+// addUSBController gives a domain an xHCI controller in place of none. It can be called more than once.
+func addUSBController(d *libvirtxml.Domain) {
+	at := slices.IndexFunc(d.Devices.Controllers, func(c libvirtxml.DomainController) bool { return c.Type == "usb" })
+	d.Devices.Controllers[at] = libvirtxml.DomainController{
+		Type: "usb", Model: xhci, USB: &libvirtxml.DomainControllerUSB{Port: new(uint(usbPorts))},
+	}
+}
+
+// tablet adds a pointer with absolute coordinates to a guest with a screen. A PS/2 mouse reports only movements, so the
+// guest's pointer drifts away from the viewer's. An arm64 guest also gets a keyboard, because it has no PS/2.
+func tablet(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if !spec.Tablet || !spec.VNC {
+		return
+	}
+	addUSBController(d)
+	d.Devices.Inputs = append(d.Devices.Inputs, libvirtxml.DomainInput{Type: "tablet", Bus: "usb"})
+	if spec.ARM64() {
+		d.Devices.Inputs = append(d.Devices.Inputs, libvirtxml.DomainInput{Type: "keyboard", Bus: "usb"})
+	}
+}
+
+// usbInputs returns the USB tablet and keyboard of another definition, at their addresses.
+func usbInputs(theirs *libvirtxml.DomainDeviceList) (out []libvirtxml.DomainInput) {
+	for _, i := range theirs.Inputs {
+		if i.Bus == "usb" && (i.Type == "tablet" || i.Type == "keyboard") {
+			out = append(out, libvirtxml.DomainInput{Type: i.Type, Bus: i.Bus, Address: i.Address})
+		}
+	}
+	return out
+}
