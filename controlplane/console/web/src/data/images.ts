@@ -9,6 +9,12 @@ export const listImages = async (region: string): Promise<Node[]> =>
     .filter((i) => i.tags()["mica:snapshot-of"] === undefined)
     .sort((a, b) => natural(a.text("name"), b.text("name")));
 
+/** Returns the snapshot of an ISO's CD, or "" if the image is not an ISO. An ISO has an empty root volume. */
+export function isoSnapshotOf(image: Node): string {
+  const [root, cd] = image.list("blockDeviceMapping");
+  return root?.text("ebs", "snapshotId") === "" && cd?.text("deviceName") === "/dev/sr0" ? cd.text("ebs", "snapshotId") : "";
+}
+
 export async function deleteImage(region: string, id: string): Promise<void> {
   const results = (await ec2(region, "DeregisterImage", { ImageId: id, DeleteAssociatedSnapshots: true })).list("deleteSnapshotResultSet");
   const left = results.filter((s) => !["success", "skipped"].includes(s.text("returnCode"))).map((s) => s.text("snapshotId"));

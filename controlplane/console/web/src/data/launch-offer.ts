@@ -1,6 +1,7 @@
 /** What the launch form offers in a region. */
 import { ec2, type Node } from "./api.ts";
 import { offeredArchitectures } from "./architectures.ts";
+import { isoSnapshotOf } from "./images.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
 import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
@@ -12,6 +13,7 @@ export interface Image extends Needs {
   readonly description: string;
   readonly rootDevice: string;
   readonly windows: boolean;
+  readonly iso: boolean;
   /** The login user, if it is known. */
   readonly user: string;
 }
@@ -56,7 +58,7 @@ export interface Offer {
 export const anywhere = "0.0.0.0/0";
 
 const imageOf = (n: Node): Image => ({
-  id: n.text("imageId"), name: n.text("name"), description: n.text("description"), rootDevice: n.text("rootDeviceName"),
+  id: n.text("imageId"), name: n.text("name"), description: n.text("description"), rootDevice: n.text("rootDeviceName"), iso: isoSnapshotOf(n) !== "",
   arch: n.text("architecture"), uefi: n.text("bootMode") === "uefi", user: n.tags()["mica:login-user"] ?? "",
   windows: n.text("platform") === "windows",
 });

@@ -15,6 +15,7 @@ export interface Volume {
   /** The ID of the instance that it is attached to, or empty. */
   readonly instance: string;
   readonly device: string;
+  readonly deletedWithInstance: boolean;
   /** The snapshot that it was created from, or empty. */
   readonly source: string;
   /** The volume that it replaced in a rollback, or empty. */
@@ -27,7 +28,7 @@ function volumeOf(n: Node, region: string): Volume {
   return {
     id: n.text("volumeId"), name: tags["Name"] ?? "", region, zone: n.text("availabilityZone"), size: Number(n.text("size")), type: n.text("volumeType"),
     state: attachment.text("status").endsWith("ing") ? attachment.text("status") : n.text("status"),
-    instance: attachment.text("instanceId"), device: attachment.text("device"),
+    instance: attachment.text("instanceId"), device: attachment.text("device"), deletedWithInstance: attachment.text("deleteOnTermination") === "true",
     source: n.text("snapshotId"), origin: tags["mica:origin"] ?? "", created: n.time("createTime"),
   };
 }

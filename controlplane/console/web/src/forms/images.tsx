@@ -56,13 +56,12 @@ function fileOfURL(url: string): string {
   }
 }
 
-/** The server imports a hybrid ISO as a disk, which is rarely what the user expects. */
-const ISOWarning = ({ file }: { file: string }): VNode | null => (/\.iso(\.\w+)?$/i.test(file) ? <p class="notice warn">{w.iso}</p> : null);
+const ISONote = ({ file }: { file: string }): VNode | null => (/\.iso(\.\w+)?$/i.test(file) ? <p class="quiet">{w.iso}</p> : null);
 
 export const urlForm = (): Form => ({
   action: w.fromURL,
   regional: true,
-  text: (v) => <><p>{w.urlText}</p><ISOWarning file={fileOfURL(v.text("url"))} /></>,
+  text: (v) => <><p>{w.urlText}</p><ISONote file={fileOfURL(v.text("url"))} /></>,
   fields: [
     { kind: "text", name: "url", label: w.url, help: w.formats, placeholder: "https://example.org/disk.qcow2" },
     { kind: "text", name: "checksum", label: w.checksum, help: w.checksumHelp, optional: true },
@@ -79,7 +78,7 @@ export const urlForm = (): Form => ({
 export const uploadForm = (): Form => ({
   action: w.upload,
   regional: true,
-  text: (v) => <><p>{w.uploadText}</p><ISOWarning file={v.file("file")?.name ?? ""} /></>,
+  text: (v) => <><p>{w.uploadText}</p><ISONote file={v.file("file")?.name ?? ""} /></>,
   fields: [{ kind: "file", name: "file", label: w.file, help: w.formats }, ...imageFields()],
   run: async (v) => {
     const file = v.file("file"), user = v.text("user");

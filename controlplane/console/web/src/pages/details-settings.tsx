@@ -4,10 +4,12 @@ import { useEffect, useState } from "preact/hooks";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { describeInstance, profileIn, userDataOf } from "../data/instance-settings.ts";
 import { listSizes } from "../data/sizes.ts";
+import { hardwareForm } from "../forms/cds.ts";
 import { roleForm, sizeForm, userDataForm } from "../forms/instance-settings.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { Wrong, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
+import { hardwareWords } from "../words/cds.ts";
 import { settingWords as w, sizeWords } from "../words/instance-settings.ts";
 
 /** Loads a value again whenever one of `keys` changes. The value is null until then, and after a failure. */
@@ -38,6 +40,27 @@ export function SizeSetting({ i }: { i: Instance }): VNode {
       <dd class="setting">
         {i.type}{size !== undefined && <span class="quiet">{sizeWords.size(size.vcpus, size.memory)}{size.dedicated === true && sizeWords.dedicated}</span>}
         <Change i={i} label={w.size.open} form={() => sizeForm(i)} />
+      </dd>
+    </>
+  );
+}
+
+/** The API shows compatible hardware as the lack of ENA. */
+export function HardwareSetting({ i }: { i: Instance }): VNode {
+  const [described, failure] = useLoaded(() => describeInstance(i), [i]);
+  const now = described?.text("enaSupport") === "false" ? "compatible" : "virtio", next = i.tags["mica:hardware"] ?? now;
+  const notes = [next !== now && hardwareWords.next(next), i.tags["mica:boot"] === "cdrom" && hardwareWords.bootsCD].filter((n) => n !== false);
+  return (
+    <>
+      <dt>{hardwareWords.label}</dt>
+      <dd class="setting">
+        {described !== null && (
+          <>
+            {hardwareWords[now]}{notes.length > 0 && <span class="quiet">{notes.join(", ")}</span>}
+            <Change i={i} label={hardwareWords.open} form={async () => hardwareForm(i, next, described.text("architecture") === "arm64")} />
+          </>
+        )}
+        <Wrong of={failure} />
       </dd>
     </>
   );

@@ -7,7 +7,7 @@ import { confirm } from "../parts/form.ts";
 import { Part, Wrong, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
-import { RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
+import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
 
 const w = words.details;
 
@@ -79,6 +79,7 @@ export function Details({ i }: { i: Instance }): VNode {
       <dl class="facts details">
         <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
         <SizeSetting i={i} />
+        <HardwareSetting i={i} />
         <RoleSetting i={i} />
         <UserDataSetting i={i} />
         {host() !== "" && <Setting i={i} label={w.host} read={host} write={i.state === "running" && near.length > 1 ? move : null} choices={near}>{to !== "" && to !== host() && <span role="status">{w.moves(to)}</span>}</Setting>}

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { ec2, type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import { deleteImage, listImages, setShared } from "../data/images.ts";
+import { deleteImage, isoSnapshotOf, listImages, setShared } from "../data/images.ts";
 import { catalogForm, uploadForm, urlForm } from "../forms/images.tsx";
 import { Frame } from "../frame.tsx";
 import { Called, Id, When } from "../parts/cells.tsx";
@@ -27,11 +27,12 @@ function deedsOf(region: string, image: Node): Deed[] {
 function rowOf(region: string, image: Node): Thing {
   const id = image.text("imageId"), owner = image.text("imageOwnerId");
   const gib = image.list("blockDeviceMapping").reduce((sum, device) => sum + Number(device.text("ebs", "volumeSize")), 0);
+  const size = isoSnapshotOf(image) === "" ? `${gib} GiB` : w.isoSize(image.list("blockDeviceMapping")[1]?.text("ebs", "volumeSize") ?? "");
   const access = owner !== cloud.session?.account ? w.sharedBy(owner) : image.text("isPublic") === "true" ? w.everyone : w.private;
   return {
     id,
     cells: [
-      <Called name={image.text("name")} id={id} />, <Id of={id} />, `${gib} GiB`, image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
+      <Called name={image.text("name")} id={id} />, <Id of={id} />, size, image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
       access, image.text("architecture"), image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
     ],
     deeds: deedsOf(region, image),

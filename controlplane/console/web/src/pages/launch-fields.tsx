@@ -39,6 +39,7 @@ function Images({ draft, offer, set }: Props): VNode {
         <label key={i.id} class="card">
           <input type="radio" name="image" checked={i.id === draft.image} onChange={() => set({ image: i.id })} />
           <b class="cut" title={i.name}>{i.name}</b><span class="quiet cut">{i.description || i.id}</span>
+          {i.iso && <span class="quiet">{w.iso}</span>}
           {mixed && <span class="quiet cut">{offer.architectures.includes(i.arch) ? i.arch : w.noHosts(i.arch)}</span>}
         </label>
       ))}

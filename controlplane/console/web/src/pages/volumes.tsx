@@ -2,13 +2,17 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ec2 } from "../data/api.ts";
+import { isCD, listISOs } from "../data/cds.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { isoSnapshotOf } from "../data/images.ts";
 import { snapshotsOf, type Snapshot } from "../data/snapshots.ts";
 import { isRootDevice, listVolumes, type Volume } from "../data/volumes.ts";
+import { ejectCDForm, insertCDForm } from "../forms/cds.ts";
 import { addVolumeForm, attachToInstanceForm, canDetach, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
 import { openForm } from "../parts/form.ts";
 import { Part, Wrong, useWork } from "../parts/parts.tsx";
 import { natural, since, words } from "../words.ts";
+import { cdWords } from "../words/cds.ts";
 import { volumeWords as w } from "../words/storage.ts";
 
 interface Listing {
@@ -79,6 +83,19 @@ function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: re
   );
 }
 
+function CDItem({ i, v }: { i: Instance; v: Volume }): VNode {
+  const [name, setName] = useState("");
+  useEffect(() => { // the row needs no name, so a failure is not shown
+    listISOs(i.region).then((all) => setName(all.find((iso) => isoSnapshotOf(iso) === v.source)?.text("name") ?? ""), () => {});
+  }, [v.source]);
+  return (
+    <li>
+      <div><p class="reason"><b>{v.device}</b>, {cdWords.cd(name)}{v.state !== "in-use" && `, ${v.state}`} <span class="id">{v.id}</span></p></div>
+      <span class="row wrap"><button class="btn plain small" onClick={() => openForm(ejectCDForm(i, v))}>{cdWords.eject}…</button></span>
+    </li>
+  );
+}
+
 export function Volumes({ i }: { i: Instance }): VNode {
   const c = useCloud();
   const [{ volumes, snapshots, failure }, set] = useState<Listing>({ volumes: [], snapshots: null, failure: null });
@@ -89,11 +106,15 @@ export function Volumes({ i }: { i: Instance }): VNode {
   }, [i.id, i.state, c.rest]);
   return (
     <Part title={w.title}>
-      <ul class="disks">{volumes.map((v) => <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} />)}</ul>
+      <ul class="disks">
+        {volumes.map((v) => (isCD(v) ? <CDItem key={v.id} i={i} v={v} />
+          : <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} />))}
+      </ul>
       {i.state !== "terminated" && (
         <div class="row wrap">
           <button class="btn" onClick={() => openForm(addVolumeForm(i))}>{w.add}…</button>
           <button class="btn" onClick={() => openForm(attachToInstanceForm(i))}>{w.attachVolume}…</button>
+          <button class="btn" onClick={() => openForm(insertCDForm(i, volumes.map((v) => v.device)))}>{cdWords.insert}…</button>
         </div>
       )}
       <Wrong of={failure} />

@@ -21,6 +21,7 @@ export const imageWords = {
   everyone: "All accounts",
   private: "This account",
   sharedBy: (account: string) => `From ${account}`,
+  isoSize: (gib: string) => `${gib} GiB ISO`,
   unknownUser: "unknown",
 
   fromCatalog: "Get from catalog",
@@ -36,8 +37,8 @@ export const imageWords = {
   fromURL: "Import from URL",
   urlText: "The cloud downloads the disk. You can close this page meanwhile.",
   url: "URL",
-  iso: "Mica cannot install from an ISO, because it gives instances no CD drive. Only a hybrid ISO of a live system works, as a root disk.",
-  formats: "A qcow2, raw, VMDK, VHD, VHDX, VDI or OVA file, optionally compressed with gzip, xz, zstd, bzip2 or zip. Installer ISOs are not supported.",
+  iso: "An ISO becomes an image with an empty root volume and a CD. Launch it to install the system, or insert it into an instance.",
+  formats: "A qcow2, raw, VMDK, VHD, VHDX, VDI, OVA or ISO file, optionally compressed with gzip, xz, zstd, bzip2 or zip.",
   checksum: "Checksum (optional)",
   checksumHelp: "The file's SHA-256 or SHA-512. Without a checksum, the download is not verified.",
   upload: "Upload file",

@@ -37,6 +37,7 @@ export const launchWords = {
     `Cannot create the security group: ${why.replace(/\.$/, "")}. To use an existing group, clear “Create a security group for this launch”.`,
   room: (n: number) => (n === 0 ? " (not enough free memory)" : ` (capacity for ${count(n)})`),
   region: "Region",
+  iso: "ISO: install it on the Screen tab",
   noImage: "You have no images in this region yet.",
   noHosts: (arch: string) => `${arch} (no hosts)`,
   getImage: "Get an image",
