@@ -150,22 +150,22 @@ func TestConsoleShowsFailedImports(t *testing.T) {
 	o.Sees("does not match the published checksum")
 
 	iso := filepath.Join(t.TempDir(), "Installér <b>.iso")
-	if err := os.WriteFile(iso, []byte(strings.Repeat("\x00", 32768)+"\x01CD001"), 0o600); err != nil {
+	if err := os.WriteFile(iso, []byte(strings.Repeat("<p>Not found</p>", 100)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	o.Click("Upload file…")
 	o.Refused("A login user has", "Disk file", iso, "Login user", "me; reboot")
 	o.Click("Upload file…")
 	o.Set("Disk file", iso)
-	o.Sees("Mica cannot install from an ISO")
+	o.Sees("An ISO becomes an image")
 	o.Submit()
-	o.Sees("instances have no CD drive")
+	o.Sees("the file is not a disk image")
 
 	o.Click("Import from URL…")
 	o.Submit("URL", site.URL+"/stalled.raw", "Checksum", site.checksum())
 	o.Sees("Downloading, 20%")
 	o.Do(chromedp.Reload())
-	o.Sees("instances have no CD drive")
+	o.Sees("the file is not a disk image")
 	o.Inspect("images with imports")
 	o.ClickInRow("stalled", "Stop import")
 	o.Submit()
