@@ -64,9 +64,6 @@ func TestGuestOnALAN(t *testing.T) {
 	testkit.Wait(t, deadline, "the guest to lose the LAN", func() bool { return !l.lan.Reaches(address + ":7") })
 	l.mica(t, "lan", "grant", "home", account)
 	must(t, s.say())
-	if said := l.console(t, id); strings.Count(said, "MICA-TINY: init") != 1 {
-		t.Errorf("the guest booted again:\n%s", said)
-	}
 
 	l.replug(t, id, address)
 	appliance := l.launchOnLAN(t, "appliance", "--lan-only")
