@@ -87,7 +87,7 @@ func addDeviceCommand() *cobra.Command {
 			return errors.New("--account is empty; specify an account's ID or name")
 		}
 		var d adminapi.DeviceView
-		if err := c.do(cmd.Context(), http.MethodPost, "/v1/hosts/"+url.PathEscape(args[0])+"/devices", in, &d); err != nil {
+		if err := c.do(cmd.Context(), http.MethodPost, "/v1/hosts/"+url.PathEscape(args[0])+"/add-device", in, &d); err != nil {
 			return err
 		}
 		use := fmt.Sprintf("Instance types ask for it with `devices: {%s: 1}`.", d.Class)
@@ -117,6 +117,6 @@ func changeDevice(verb string) func(*cobra.Command, *adminClient, []string) erro
 	return func(cmd *cobra.Command, c *adminClient, args []string) error {
 		in := adminapi.DeviceChange{Device: args[1]}
 		in.Wiped, _ = cmd.Flags().GetBool("wiped") // false for a command without the flag
-		return c.do(cmd.Context(), http.MethodPost, "/v1/hosts/"+url.PathEscape(args[0])+"/devices/"+verb, in, nil)
+		return c.do(cmd.Context(), http.MethodPost, "/v1/hosts/"+url.PathEscape(args[0])+"/"+verb+"-device", in, nil)
 	}
 }

@@ -11,14 +11,14 @@ import (
 
 func (a *API) registerDevices(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/devices", answer(a.devices))
-	handle("POST /v1/hosts/{id}/devices", withBody(a.addDevice))
-	handle("POST /v1/hosts/{id}/devices/remove", a.onDevice("RemoveDevice", func(tx *store.Tx, d *model.Device, _ DeviceChange) error {
+	handle("POST /v1/hosts/{id}/add-device", withBody(a.addDevice))
+	handle("POST /v1/hosts/{id}/remove-device", a.onDevice("RemoveDevice", func(tx *store.Tx, d *model.Device, _ DeviceChange) error {
 		return lifecycle.RemoveDevice(tx, d)
 	}))
-	handle("POST /v1/hosts/{id}/devices/disable", a.onDevice("DisableDevice", func(tx *store.Tx, d *model.Device, _ DeviceChange) error {
+	handle("POST /v1/hosts/{id}/disable-device", a.onDevice("DisableDevice", func(tx *store.Tx, d *model.Device, _ DeviceChange) error {
 		return lifecycle.EnableDevice(tx, d, false, false)
 	}))
-	handle("POST /v1/hosts/{id}/devices/enable", a.onDevice("EnableDevice", func(tx *store.Tx, d *model.Device, in DeviceChange) error {
+	handle("POST /v1/hosts/{id}/enable-device", a.onDevice("EnableDevice", func(tx *store.Tx, d *model.Device, in DeviceChange) error {
 		return lifecycle.EnableDevice(tx, d, true, in.Wiped)
 	}))
 }

@@ -14,6 +14,9 @@ import (
 // tagLoginUser names the user for SSH. A clone has it as an instance tag, because its image may be deleted.
 const tagLoginUser = "mica:login-user"
 
+// tagDevices names the host devices that belong to an instance.
+const tagDevices = "mica:devices"
+
 // Clone is the plan for a new instance that is a copy of another.
 type Clone struct {
 	name     string
@@ -74,6 +77,7 @@ func (c Client) readSettings(ctx context.Context, p *Clone) (err error) {
 	}
 	p.tags = p.source.Tags.copyable()
 	p.tags["Name"] = p.name
+	delete(p.tags, tagDevices) // the source keeps its devices
 	if len(images) > 0 && images[0].Tags.get(tagLoginUser) != "" {
 		p.tags[tagLoginUser] = cmp.Or(p.tags[tagLoginUser], images[0].Tags.get(tagLoginUser))
 	}

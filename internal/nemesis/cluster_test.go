@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/internal/simnet"
 )
 
@@ -36,6 +37,7 @@ type size struct {
 	servers, hosts int
 	vcpus          int   // of a host
 	memory         int64 // of a host, in MiB
+	gpus           int   // of a host
 	pool           string
 	storage        string // that all hosts have; then instances are recovered
 	keep           uint64 // entries that stay in the log behind a snapshot
@@ -68,7 +70,7 @@ type cluster struct {
 // newCluster starts servers and hosts, and waits until they are one cloud.
 func newCluster(t testing.TB, seed uint64, z size) *cluster {
 	c := &cluster{
-		t: t, seed: seed, began: time.Now(), net: simnet.New(seed), types: ec2.StandardTypes(), pool: netip.MustParsePrefix(z.pool),
+		t: t, seed: seed, began: time.Now(), net: simnet.New(seed), types: typesWithGPU(), pool: netip.MustParsePrefix(z.pool),
 		keep: z.keep, rng: rand.New(rand.NewPCG(seed, 0x6469736b)),
 	}
 	c.log = slog.New(slog.NewTextHandler(logLines{c}, &slog.HandlerOptions{ReplaceAttr: c.sinceBeginning}))
@@ -84,7 +86,7 @@ func newCluster(t testing.TB, seed uint64, z size) *cluster {
 		name := fmt.Sprint("h", n+1)
 		c.hosts = append(c.hosts, &host{
 			c: c, name: name, id: hostID(n + 1), dir: filepath.Join(dir, name), vcpus: z.vcpus, memory: z.memory, storage: z.storage,
-			rng: rand.New(rand.NewPCG(seed, uint64(n))),
+			rng: rand.New(rand.NewPCG(seed, uint64(n))), devices: hostdev.NewSimulated(name, z.gpus),
 		})
 	}
 	c.form()
@@ -100,6 +102,9 @@ func newCluster(t testing.TB, seed uint64, z size) *cluster {
 		}
 		return up == len(c.hosts)
 	})
+	if z.gpus > 0 {
+		c.offerGPUs(z.gpus)
+	}
 	return c
 }
 

@@ -21,6 +21,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/guardian"
+	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -34,6 +35,7 @@ type host struct {
 	dir     string
 	vcpus   int
 	memory  int64
+	devices *hostdev.Simulated
 	storage string       // shared by all hosts; empty: each has its own
 	repeat  atomic.Int64 // of a hundred reports, how many are followed by an older one
 	garble  atomic.Int64 // of a hundred updates, how many are lost, come twice, or after the next one
@@ -73,6 +75,7 @@ func (m *machine) Start(ctx context.Context, spec hypervisor.Spec) error {
 	err := m.Hypervisor.Start(ctx, spec)
 	if err == nil && (len(before) == 0 || !active(before[0])) {
 		m.h.c.witness.started(m.h, spec)
+		m.h.c.witness.devicesApart(m.h)
 	}
 	return err
 }
@@ -188,7 +191,7 @@ func (h *host) startAgent() {
 	a, err := agent.New(agent.Config{
 		HostID: h.id, Name: h.name, Zone: zone, Region: region, Arch: "x86_64", VCPUs: h.vcpus, MemoryMiB: h.memory, HostRun: func() string { return m.run },
 		DataDir: h.dir, RunDir: h.runDir(), Prefix: "n", HypervisorName: "sim", Hypervisor: m, Accel: "sim",
-		Peers: peers{h}, Migration: h.migration(),
+		Peers: peers{h}, Migration: h.migration(), Devices: h.devices,
 		Storage: h.storage, Guardian: h.guardian(), DomainName: func(instance string) string { return instance },
 		Log: h.c.log.With("host", h.name), Servers: h.servers, Dial: h.dial,
 	})
@@ -315,6 +318,7 @@ func (s *heard) RecvMsg(m any) error {
 	if u == nil {
 		return nil
 	}
+	s.h.c.witness.devicesOffered(s.h, u)
 	s.h.mu.Lock()
 	defer s.h.mu.Unlock()
 	if u.Complete {

@@ -53,7 +53,7 @@ func TestSeeds(t *testing.T) {
 }
 
 func oneSeed(t *testing.T, seed uint64) {
-	z := size{servers: 3, hosts: 4, vcpus: 4, memory: 4096, pool: "100.127.0.0/28", keep: 1 << (4 + seed%10)}
+	z := size{servers: 3, hosts: 4, vcpus: 4, memory: 4096, gpus: 2, pool: "100.127.0.0/28", keep: 1 << (4 + seed%10)}
 	if seed%4 == 0 {
 		z.servers = 5
 	}
@@ -84,6 +84,6 @@ func oneSeed(t *testing.T, seed uint64) {
 	n.counter.finish()
 	c.settle(w)
 	w.h.check(c)
-	t.Logf("seed %d: %v; %d calls, %d versions, %d refused, updates lost %d, twice %d, late %d, %v simulated; %v", seed, w.h.count, len(w.h.ops), c.states.seen.Load(), c.refusals(),
-		c.garbled[0].Load(), c.garbled[1].Load(), c.garbled[2].Load(), time.Since(c.began).Round(time.Second), n)
+	t.Logf("seed %d: %v; %d calls, %d versions, %d refused, updates lost %d, twice %d, late %d, guests with devices %t, %v simulated; %v", seed, w.h.count, len(w.h.ops), c.states.seen.Load(), c.refusals(),
+		c.garbled[0].Load(), c.garbled[1].Load(), c.garbled[2].Load(), c.witness.sawDevice.Load(), time.Since(c.began).Round(time.Second), n)
 }

@@ -98,7 +98,7 @@ func (c *cluster) unsettled() string {
 			why = append(why, vol.ID+" is still being deleted")
 		}
 	}
-	return strings.Join(slices.Concat(why, c.unequal(), c.untold(v)), "; ")
+	return strings.Join(slices.Concat(why, unfreedDevices(v), c.unequal(), c.untold(v)), "; ")
 }
 
 // untold compares what hosts have saved, by all the updates that they were sent, with what a full
@@ -128,6 +128,7 @@ func (c *cluster) untold(v store.View) (why []string) {
 func room(v store.Reader, i *model.Instance, b *model.Boot) bool {
 	place, _ := scheduler.Place(lifecycle.View(v, i.Region, scheduler.Policy{}), scheduler.Request{
 		Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB, Min: 1, Max: 1,
+		Devices: i.Devices,
 	})
 	return len(place.Assignments) > 0
 }

@@ -22,6 +22,8 @@ type witness struct {
 	c   *cluster
 	mu  sync.Mutex
 	ran map[string]*host // boots whose guest was let run, by instance and epoch
+
+	sawDevice atomic.Bool // some guest had a host device
 }
 
 // started is called with each guest that was not there before.
@@ -126,6 +128,7 @@ func (s *states) check(server string, v store.View) {
 	}
 	s.newest, s.at = v.Version().Rev, v.Time()
 	capacity(v, bad)
+	devices(v, bad)
 	tokens(v, bad)
 	s.boots(v, bad)
 	if v.Version().Rev%32 == 0 { // slow too

@@ -184,7 +184,7 @@ func (u *user) move(token, action string) {
 func count(token string) int { return 1 + int(hash(token)%most) }
 
 func kind(token string) string {
-	return []string{"t3.nano", "t3.micro", "t3.small"}[hash(token)/most%3]
+	return []string{"t3.nano", "t3.micro", "t3.small", gpuType}[hash(token)/most%4]
 }
 
 func hash(s string) uint32 {

@@ -70,25 +70,33 @@ var sizes = []lifecycle.Size{{VCPUs: 2, MemoryMiB: 512}, {VCPUs: 2, MemoryMiB: 1
 func (c *Cloud) Place(n int) (float64, error) {
 	began := time.Now()
 	for i := range n {
-		size := sizes[c.rand.IntN(len(sizes))]
-		r := scheduler.Request{Account: "123456789012", Zones: zones, Arch: "x86_64", VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Min: 1, Max: 1}
-		if c.rand.IntN(2) == 0 {
-			r.Zones = zones[i%len(zones) : i%len(zones)+1]
-		}
-		c.boots++
-		instance := &model.Instance{ID: fmt.Sprintf("i-%017x", c.boots), Epoch: 1}
-		err := c.update(i, func(tx *store.Tx) error {
-			place, why := scheduler.Place(lifecycle.View(tx, region, c.policy), r)
-			if len(place.Assignments) != 1 {
-				return fmt.Errorf("no room for %+v: %v", size, why)
-			}
-			return lifecycle.BeginIn(tx, instance, size, place.Assignments[0])
-		})
-		if err != nil {
+		if _, err := c.placeOne(i, nil); err != nil {
 			return 0, err
 		}
 	}
 	return float64(n) / time.Since(began).Seconds(), nil
+}
+
+// placeOne starts the nth instance of a series.
+func (c *Cloud) placeOne(n int, devices []model.DeviceNeed) (*model.Instance, error) {
+	const account = "123456789012"
+	size := sizes[c.rand.IntN(len(sizes))]
+	c.boots++
+	i := &model.Instance{ID: fmt.Sprintf("i-%017x", c.boots), Owned: model.Owned{Account: account}, Desired: model.WantRunning, Epoch: 1, Devices: devices}
+	r := scheduler.Request{
+		Account: account, Zones: zones, Arch: "x86_64", VCPUs: size.VCPUs, MemoryMiB: size.MemoryMiB, Min: 1, Max: 1,
+		Devices: devices, Features: i.Needs(),
+	}
+	if c.rand.IntN(2) == 0 {
+		r.Zones = zones[n%len(zones) : n%len(zones)+1]
+	}
+	return i, c.update(n, func(tx *store.Tx) error {
+		place, why := scheduler.Place(lifecycle.View(tx, region, c.policy), r)
+		if len(place.Assignments) != 1 {
+			return fmt.Errorf("no room for %+v: %v", size, why)
+		}
+		return lifecycle.BeginIn(tx, i, size, place.Assignments[0])
+	})
 }
 
 // The trace's hosts: equal, and with as many vCPUs to give for their memory as instances

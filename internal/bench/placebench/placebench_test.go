@@ -17,6 +17,12 @@ func TestMeasures(t *testing.T) {
 		if err != nil || rate <= 0 {
 			t.Fatal(rate, err)
 		}
+		if err := c.AddGPUs(10); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.Churn(10, 5, OneGPU); err != nil {
+			t.Fatal(err)
+		}
 		t.Logf("%d hosts: %.0f placements a second", n, rate)
 	}
 	ours, bound, err := Packing(2000, 1)
