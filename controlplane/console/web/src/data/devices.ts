@@ -1,0 +1,48 @@
+/** Host devices: those that are granted to this account, and the operator's inventory. */
+import { done, ec2, json } from "./api.ts";
+import { quoted } from "./tools.ts";
+
+/** The instance tag that names granted devices. */
+export const devicesTag = "mica:devices";
+
+export const devicesInTags = (tags: Readonly<Record<string, string>>): string[] => (tags[devicesTag] ?? "").split(/[, ]+/).filter((name) => name !== "");
+
+/** Lists the names that this account's instances can have in the tag. */
+export async function grantedDevices(region: string): Promise<string[]> {
+  const answer = await ec2(region, "DescribeAccountAttributes", { AttributeName: [devicesTag] });
+  return answer.list("accountAttributeSet").flatMap((a) => a.list("attributeValueSet")).map((v) => v.text("attributeValue"));
+}
+
+/** adminapi.DeviceView. */
+export interface Device {
+  readonly host: string;
+  readonly host_name: string;
+  readonly kind: string;
+  readonly id: string;
+  readonly description: string;
+  readonly state: string;
+  readonly reason?: string;
+  readonly class?: string;
+  readonly account?: string;
+  readonly instance?: string;
+  readonly used_by?: string;
+  readonly no_wipe?: boolean;
+  readonly disabled?: boolean;
+}
+
+export const listInventory = (): Promise<Device[]> => json("operator/devices?inventory=true");
+
+/** Lists the devices of a host that can be added to the inventory. */
+export const listCandidates = async (host: string): Promise<Device[]> =>
+  (await json<Device[]>(`operator/devices?${new URLSearchParams({ host })}`)).filter((d) => d.state === "candidate");
+
+export async function addDevice(host: string, device: string, settings: { class: string; account: string; no_wipe: boolean }): Promise<void> {
+  const d = await json<Device>(`operator/hosts/${host}/add-device`, "POST", { device, ...settings });
+  const flags = settings.account !== "" ? ` --account ${settings.account}` : settings.no_wipe ? " --no-wipe" : "";
+  done({ command: `mica host device add ${quoted(d.host_name)} --class ${settings.class} --${d.kind} ${quoted(d.id)}${flags}` });
+}
+
+export async function changeDevice(d: Device, verb: "remove" | "disable" | "enable", wiped = false): Promise<void> {
+  await json(`operator/hosts/${d.host}/${verb}-device`, "POST", { device: d.id, wiped });
+  done({ command: `mica host device ${verb === "remove" ? "rm" : verb} ${quoted(d.host_name)} ${quoted(d.id)}${wiped ? " --wiped" : ""}` });
+}

@@ -1,0 +1,116 @@
+/** Host devices on the hosts page, in the launch form and in an instance's details. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { cloud, type Instance } from "../data/cloud.ts";
+import { changeDevice, devicesInTags, grantedDevices, listInventory, type Device } from "../data/devices.ts";
+import { accountName } from "../data/fleet-search.ts";
+import { addDeviceForm, instanceDevicesForm, removeDeviceForm, wipedForm } from "../forms/devices.ts";
+import { FormButton } from "../parts/form-button.tsx";
+import { openForm } from "../parts/form.ts";
+import { Condition, Mark } from "../parts/mark.tsx";
+import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { deviceWords as w } from "../words/devices.ts";
+
+/** The live stream has no events for devices, so the inventory is polled. */
+const pollMillis = 3000;
+
+function useInventory(): [devices: readonly Device[] | null, failure: unknown, reload: () => void] {
+  const [[devices, failure], set] = useState<[readonly Device[] | null, unknown]>([null, null]);
+  const [round, setRound] = useState(0);
+  const reload = (): void => setRound((n) => n + 1);
+  useEffect(() => {
+    let current = true, timer = 0;
+    void listInventory()
+      .then((all) => current && set([all, null]), (e: unknown) => current && set(([known]) => [known, e]))
+      .then(() => { if (current) timer = window.setTimeout(reload, pollMillis); });
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [round]);
+  return [devices, failure, reload];
+}
+
+function State({ d }: { d: Device }): VNode {
+  const text = w.states[d.state] ?? d.state;
+  if (d.state === "needs-wipe") return <span class="state"><Mark is="warn" />{text}</span>;
+  const mark = d.state === "in-use" ? "running" : d.state === "releasing" ? "moving" : d.state === "out-of-service" ? "failed" : "stopped";
+  return <Condition is={mark}>{text}</Condition>;
+}
+
+function Line({ d, reload }: { d: Device; reload: () => void }): VNode {
+  const [busy, wrong, run] = useWork();
+  const unused = d.state !== "in-use" && d.state !== "releasing";
+  const wipeable = unused && d.used_by !== undefined && d.account === undefined && d.no_wipe !== true;
+  const toggle = (): void => run(() => changeDevice(d, d.disabled === true ? "enable" : "disable").then(reload));
+  const user = d.instance === undefined ? accountName(d.used_by ?? "") : cloud.fleet.Instances.find((i) => i.ID === d.instance)?.Name || d.instance;
+  return (
+    <tr>
+      <td class="tall">{d.description}<p class="why">{d.id}</p></td>
+      <td class="p2">{d.host_name}</td>
+      <td class="tall">{d.class}{d.account !== undefined && <p class="why">{w.grantedTo(accountName(d.account))}</p>}</td>
+      <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<Wrong of={wrong} /></td>
+      <td class="p3">{user}</td>
+      <td class="num"><span class="row">
+        {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d, reload))}>{w.wiped.label}…</button>}
+        <button class="btn small p2" disabled={busy} onClick={toggle}>{d.disabled === true ? w.enable : w.disable}</button>
+        {unused && <button class="btn small p2" onClick={() => openForm(removeDeviceForm(d, reload))}>{w.remove.label}…</button>}
+      </span></td>
+    </tr>
+  );
+}
+
+/** The operator's inventory. */
+export function Inventory(): VNode {
+  const [devices, failure, reload] = useInventory(), c = w.columns;
+  return (
+    <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={() => addDeviceForm(reload)} /></span>}>
+      <Wrong of={failure} />
+      {devices?.length === 0 && <p class="quiet">{w.none}</p>}
+      {devices !== null && devices.length > 0 && (
+        <table class="table devices">
+          <thead><tr><th>{c.device}</th><th class="p2">{c.host}</th><th>{c.class}</th><th>{c.state}</th><th class="p3">{c.user}</th><td /></tr></thead>
+          <tbody>{devices.map((d) => <Line key={`${d.host}/${d.id}`} d={d} reload={reload} />)}</tbody>
+        </table>
+      )}
+    </Part>
+  );
+}
+
+/** The devices that are granted to this account. The list is empty while it loads, and for a user who may not see it. */
+function useGranted(region: string): readonly string[] {
+  const [granted, set] = useState<readonly string[]>([]);
+  useEffect(() => {
+    let current = true;
+    set([]);
+    if (region !== "") grantedDevices(region).then((names) => current && set(names), () => {});
+    return () => void (current = false);
+  }, [region]);
+  return granted;
+}
+
+/** The launch form's section, which is shown only to accounts with grants. */
+export function DeviceFields({ region, chosen, set }: { region: string; chosen: readonly string[]; set: (names: string[]) => void }): VNode | null {
+  const names = [...new Set([...useGranted(region), ...chosen])];
+  if (names.length === 0) return null;
+  return (
+    <Part title={w.title}>
+      {names.map((name) => (
+        <label key={name} class="row">
+          <input type="checkbox" class="check" checked={chosen.includes(name)}
+            onChange={(e) => set(e.currentTarget.checked ? [...chosen, name] : chosen.filter((other) => other !== name))} />
+          {name}
+        </label>
+      ))}
+      <p class="why">{w.launchHelp}</p>
+    </Part>
+  );
+}
+
+/** The row of an instance's details. */
+export function DeviceSetting({ i }: { i: Instance }): VNode | null {
+  const granted = useGranted(i.region), named = devicesInTags(i.tags);
+  if (granted.length + named.length === 0) return null;
+  const change = <button class="btn plain small" onClick={() => openForm(instanceDevicesForm(i, granted))}>{w.instance.action}…</button>;
+  return <><dt>{w.title}</dt><dd class="setting">{named.join(", ") || w.instance.none}{i.state !== "terminated" && change}</dd></>;
+}
