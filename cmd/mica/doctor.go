@@ -40,7 +40,8 @@ func doctorCommand() *cobra.Command {
 func diagnose(cmd *cobra.Command, cfg *daemon.Config, asJSON, fix bool) error {
 	look := func() []doctor.Check {
 		return slices.Concat(daemon.HostChecks(cmd.Context(), cfg), []doctor.Check{unknownGuests(cfg)}, certificateChecks(cmd, cfg),
-			hostsPassedOver(cmd), lanChecks(cmd), serversClocks(cmd), backupsCheck(cmd), permissionChecks(cmd), daemon.TelemetryChecks(cfg.DataDir))
+			hostsPassedOver(cmd), lanChecks(cmd), inventoryChecks(cmd),
+			serversClocks(cmd), backupsCheck(cmd), permissionChecks(cmd), daemon.TelemetryChecks(cfg.DataDir))
 	}
 	checks := look()
 	if fix {

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -37,6 +38,7 @@ func launchCommand() *cobra.Command {
 	c.Flags().IntVarP(&f.cpus, "cpus", "c", 1, "`number` of vCPUs")
 	c.Flags().StringVarP(&f.memory, "memory", "m", "", "memory `size`, such as 512M or 6G (default: 1G for each vCPU)")
 	c.Flags().StringVarP(&f.disk, "disk", "d", "", "`size` of the root volume, such as 40G (default: the image's size)")
+	c.Flags().StringSliceVar(&f.devices, "device", nil, "`name` of a host device that is granted to your account; can be repeated")
 	c.Flags().StringVar(&f.open, "open", "22", "`ports` to open to all addresses, such as 22,80,53/udp,8000-8010,icmp, or none")
 	c.Flags().StringVarP(&f.instanceType, "type", "t", "", "instance `type`, instead of --cpus and --memory")
 	c.Flags().Var(archValue{&f.arch}, "arch", "CPU `architecture`: x86_64 or arm64 (default: that of --type, or of the hosts)")
@@ -263,6 +265,9 @@ func (l *launch) runInstance(ctx context.Context, keyName, group string) (*insta
 		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", l.name,
 	}
 	params = append(params, l.networkParams(group)...)
+	if len(l.devices) > 0 {
+		params = append(params, "TagSpecification.1.Tag.2.Key", model.TagDevices, "TagSpecification.1.Tag.2.Value", strings.Join(l.devices, ","))
+	}
 	if l.diskGiB > 0 {
 		params = append(params, "BlockDeviceMapping.1.DeviceName", l.image.RootDevice, "BlockDeviceMapping.1.Ebs.VolumeSize", strconv.Itoa(l.diskGiB))
 	}

@@ -17,6 +17,7 @@ import (
 
 // launchFlags are the flags of mica launch, as the user typed them.
 type launchFlags struct {
+	devices                  []string
 	cpus                     int
 	memory, disk, open       string
 	instanceType, arch       string
@@ -31,7 +32,8 @@ type launchSpec struct {
 	arch            string // empty if the user named none
 	instanceType    string // empty if the type follows from the size
 	cpus, memoryMiB int
-	diskGiB         int // 0 is the image's default
+	diskGiB         int      // 0 is the image's default
+	devices         []string // granted host devices
 	ports           []portRange
 	userData        []byte
 	subnet          string
@@ -61,6 +63,7 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 	if s.lan, err = f.parseLAN(cmd.Flags().Changed); err != nil {
 		return s, err
 	}
+	s.devices = f.devices
 	if s.ports, err = parsePorts(f.open); err != nil {
 		return s, fmt.Errorf("--open: %w", err)
 	}

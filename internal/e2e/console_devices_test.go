@@ -21,7 +21,7 @@ func startWithDevices(t *testing.T) (m *Mica, host string) {
 	if err := os.WriteFile(types, []byte(gpuType), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	m = Start(t, Options{Sim: true, Args: []string{"--sim-devices", "1", "--instance-types", types}})
+	m = Start(t, Options{Sim: true, Flags: []string{"--sim-devices", "1", "--instance-types", types}})
 	testkit.Wait(t, patience, "a host to report its devices", func() bool { return len(m.hostDevices()) > 0 })
 	return m, m.hostDevices()[0].HostName
 }
@@ -49,7 +49,7 @@ func TestDeviceCommands(t *testing.T) {
 	image := m.ImportTiny()
 	m.CLI("host", "device", "add", host, "--class", "gpu", "--pci", "0000:01:00")
 	m.CLI("host", "device", "add", host, "--class", "archive", "--disk", "/dev/sim1", "--account", m.Keys.Account)
-	m.CLI("launch", image, "nas", "--type", "g4dn.nano", "--device", "archive", "--ssh-key", newSSHKey(t))
+	serverTerminal(t, m).withEchoSSH().run("launch", image, "nas", "--type", "g4dn.nano", "--device", "archive")
 	id := m.waitDevice("gpu", adminapi.DeviceInUse).Instance
 	if got := m.waitDevice("archive", adminapi.DeviceInUse).Instance; got != id {
 		t.Errorf("%s has the GPU, and %s the disk", id, got)
@@ -85,8 +85,8 @@ func TestConsoleDevices(t *testing.T) {
 	b.Do(chromedp.Navigate(b.At("/launch")))
 	b.Sees("zigbee")
 	b.Fill("Name", "home")
-	b.Fill("Key pair", "No key")
-	b.Fill("Type", "g4dn.nano")
+	b.Set("Key pair", "No key")
+	b.Set("Instance type", "g4dn.nano")
 	b.toggle("zigbee")
 	b.Sees("mica:devices")
 	b.Inspect("page launch with devices")
@@ -98,8 +98,7 @@ func TestConsoleDevices(t *testing.T) {
 	m.must("StopInstances", "InstanceId.1", id)
 	m.waitDevice("zigbee", adminapi.DeviceKept)
 	b.Click("Change devices…")
-	b.toggle("zigbee")
-	b.Submit()
+	b.Submit("zigbee", "off")
 	m.waitDevice("zigbee", adminapi.DeviceFree)
 
 	b.Do(chromedp.Navigate(b.At("/hosts")))
@@ -112,7 +111,6 @@ func TestConsoleDevices(t *testing.T) {
 	m.waitDevice("gpu", adminapi.DeviceDisabled)
 	b.ClickInRow("Simulated GPU", "Remove…")
 	b.Submit()
-	m.waitDevice("", adminapi.DeviceCandidate)
 	if slices.ContainsFunc(m.hostDevices(), func(d adminapi.DeviceView) bool { return d.Class == "gpu" }) {
 		t.Error("the GPU is still in the inventory")
 	}

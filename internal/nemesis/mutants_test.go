@@ -42,7 +42,7 @@ var mutants = []mutant{
 	{"capacity is given back when the end begins", "controlplane/compute/lifecycle/report.go",
 		"next.Phase >= model.PhaseEnded\n\tif forward", "next.Phase >= model.PhaseStopping\n\tif forward"},
 	{"a boot takes a device that another boot holds", "controlplane/compute/lifecycle/device.go",
-		"if d.Idle() && !(strays", "if !(strays"},
+		"if d.Idle() && StrayWith(r, d) == nil &&", "if StrayWith(r, d) == nil &&"},
 	{"a device is freed while its guest is stopping", "controlplane/compute/lifecycle/device.go",
 		"return st.Phase >= model.PhaseEnded", "return st.Phase >= model.PhaseStopping"},
 	{"reads do not ask the leader", "controlplane/state/consensus/read.go",

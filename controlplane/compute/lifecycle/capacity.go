@@ -62,11 +62,11 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	if x.Strategy == scheduler.Pack {
 		index, from = "pack", x.MemoryMiB
 	}
-	prefix, start := store.Key(s.region, x.Zone, x.Arch, x.Owner, ""), store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)
+	pool := ""
 	if x.Pool.Class != "" {
-		pool := store.PoolKey(x.Pool)
-		index, prefix, start = index+"-devices", pool+prefix, pool+start
+		index, pool, from = index+"-devices", store.PoolKey(x.Pool), store.CoarseMiB(from)
 	}
+	prefix, start := pool+store.Key(s.region, x.Zone, x.Arch, x.Owner, ""), pool+store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)
 	return func(yield func(scheduler.Host) bool) {
 		for u := range store.HostUsage.Range(s.r, index, prefix, start) {
 			if h := store.Hosts.Get(s.r, u.ID); h != nil && !yield(s.toHost(h, u)) {

@@ -26,20 +26,20 @@ func StrayWith(r store.Reader, d *model.Device) *model.Stray {
 	return nil
 }
 
-// freeDevicesOf returns the devices of a host that a new boot can take.
-func freeDevicesOf(r store.Reader, host string) (free []*model.Device) {
-	strays := store.Strays.Has(r, "host", host)
-	for d := range DevicesOf(r, host) {
-		if d.Idle() && !(strays && StrayWith(r, d) != nil) {
-			free = append(free, d)
+// freeDevicesOf yields the devices of a host that a new boot can take.
+func freeDevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
+	return func(yield func(*model.Device) bool) {
+		for d := range DevicesOf(r, host) {
+			if d.Idle() && StrayWith(r, d) == nil && !yield(d) {
+				return
+			}
 		}
 	}
-	return free
 }
 
-// CountDevices returns what HostUsage.Devices must be for a host, in any order.
-func CountDevices(r store.Reader, host string) (counts []model.FreeDevices) {
-	for _, d := range freeDevicesOf(r, host) {
+// countDevices returns what HostUsage.Devices must be for a host.
+func countDevices(r store.Reader, host string) (counts []model.FreeDevices) {
+	for d := range freeDevicesOf(r, host) {
 		n := poolIndex(counts, d)
 		if n < 0 {
 			n, counts = len(counts), append(counts, model.FreeDevices{DevicePool: d.Pool(), LocksMemory: d.LocksMemory()})
@@ -55,7 +55,7 @@ func poolIndex(counts []model.FreeDevices, d *model.Device) int {
 
 // recountDevices updates the scheduler's counts after a change to a host's devices.
 func recountDevices(tx *store.Tx, host string) error {
-	u, counts := usage(tx, host), CountDevices(tx, host)
+	u, counts := usage(tx, host), countDevices(tx, host)
 	if slices.Equal(u.Devices, counts) {
 		return nil
 	}
@@ -65,21 +65,21 @@ func recountDevices(tx *store.Tx, host string) error {
 
 // pickDevices chooses the devices of a new boot. It prefers devices that the account has used before.
 func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
-	if len(i.Devices) == 0 {
-		return nil
-	}
-	free := firstThose(freeDevicesOf(tx, b.Host), func(d *model.Device) bool { return d.Pool().Account != "" })
-	free = nearDevices(tx, b, free)
 	for _, need := range i.Devices {
-		missing := need.Count
-		for _, d := range free {
-			if missing > 0 && d.Pool().Serves(i.Account, need) {
-				b.Devices, missing = append(b.Devices, d.DeviceRef), missing-1
+		var own, clean []model.DeviceRef
+		for d := range freeDevicesOf(tx, b.Host) {
+			if pool := d.Pool(); !pool.Serves(i.Account, need) {
+				continue
+			} else if pool.Account == "" {
+				clean = append(clean, d.DeviceRef)
+			} else if own = append(own, d.DeviceRef); len(own) == need.Count {
+				break
 			}
 		}
-		if missing > 0 { // the scheduler counted them in this transaction
+		if len(own)+len(clean) < need.Count { // the scheduler counted them in this transaction
 			return fmt.Errorf("boot %s: host %s has too few free devices of the class %s", b.ID, b.Host, need.Class)
 		}
+		b.Devices = append(b.Devices, append(own, clean...)[:need.Count]...)
 	}
 	return nil
 }

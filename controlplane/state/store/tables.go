@@ -132,8 +132,8 @@ var (
 	// HostUsage has two indexes for the scheduler, by RoomKey: "pack" has those with
 	// least memory left first, "spread" those with least load.
 	HostUsage = Define("host_usage", func(r *model.HostUsage) string { return r.ID },
-		byFreeDevices("pack-devices", func(r *model.Room) int { return r.LeftMiB }),
-		byFreeDevices("spread-devices", func(r *model.Room) int { return r.Load }),
+		byFreeDevices("pack-devices", func(r *model.Room) int { return CoarseMiB(r.LeftMiB) }),
+		byFreeDevices("spread-devices", func(r *model.Room) int { return coarseLoad(r.Load) }),
 		by("pack", func(r *model.HostUsage) string { return roomKey(r, r.Room.LeftMiB) }),
 		by("spread", func(r *model.HostUsage) string { return roomKey(r, r.Room.Load) }))
 

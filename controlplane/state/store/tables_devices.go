@@ -1,6 +1,10 @@
 package store
 
-import "github.com/micacloud/mica/controlplane/state/model"
+import (
+	"math/bits"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
 
 // The tables of host devices.
 var (
@@ -25,7 +29,8 @@ func PoolKey(p model.DevicePool) string {
 }
 
 // byFreeDevices is an index like "pack" or "spread" that lists a host once for each pool in which it has free devices.
-// A placement therefore never visits a host that lacks the class.
+// A placement therefore never visits a host that lacks the class. The figures are rounded, so that most boots do not move
+// their host in these indexes. The scheduler compares several hosts by their exact figures.
 func byFreeDevices(name string, figure func(*model.Room) int) Index[model.HostUsage] {
 	return Index[model.HostUsage]{Name: name, Keys: func(r *model.HostUsage) (keys []string) {
 		if len(r.Devices) == 0 {
@@ -41,3 +46,12 @@ func byFreeDevices(name string, figure func(*model.Room) int) Index[model.HostUs
 		return keys
 	}}
 }
+
+// CoarseMiB rounds an amount of memory down to its two highest bits.
+func CoarseMiB(mib int) int {
+	low := max(bits.Len(uint(max(mib, 0)))-2, 0)
+	return mib >> low << low
+}
+
+// coarseLoad rounds a load, in millionths, up to an eighth. Only empty hosts have 0.
+func coarseLoad(load int) int { return (load + 124_999) / 125_000 }

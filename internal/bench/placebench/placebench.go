@@ -42,6 +42,9 @@ func (c *Cloud) update(n int, fn func(*store.Tx) error) error {
 // full. The same seed makes the same cloud.
 func NewCloud(hosts int, seed uint64, policy scheduler.Policy) (*Cloud, error) {
 	c := &Cloud{line: store.NewReplica().NewLine(), rand: rand.New(rand.NewPCG(seed, seed)), policy: policy}
+	if err := c.update(0, func(tx *store.Tx) error { return tx.Raise(store.Schema) }); err != nil {
+		return nil, err
+	}
 	for i := range hosts {
 		vcpus := []int{32, 64, 96}[c.rand.IntN(3)]
 		h := &model.Host{

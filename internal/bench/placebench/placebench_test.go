@@ -17,12 +17,6 @@ func TestMeasures(t *testing.T) {
 		if err != nil || rate <= 0 {
 			t.Fatal(rate, err)
 		}
-		if err := c.AddGPUs(10); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := c.Churn(10, 5, OneGPU); err != nil {
-			t.Fatal(err)
-		}
 		t.Logf("%d hosts: %.0f placements a second", n, rate)
 	}
 	ours, bound, err := Packing(2000, 1)
@@ -30,6 +24,20 @@ func TestMeasures(t *testing.T) {
 		t.Fatal(ours, bound, err)
 	}
 	t.Logf("packing: %.0f hosts, %.0f at least", ours, bound)
+}
+
+// The waves need more GPUs than the cloud has, so they also show that Churn gives the GPUs back.
+func TestMeasuresWithDevices(t *testing.T) {
+	c, err := NewCloud(600, 1, scheduler.Policy{})
+	if err == nil {
+		err = c.AddGPUs(20)
+	}
+	if err == nil {
+		_, err = c.Churn(30, 10, OneGPU)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 func BenchmarkPlace(b *testing.B) {

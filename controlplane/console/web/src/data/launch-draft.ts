@@ -27,6 +27,8 @@ export interface Draft extends TypedSize {
   readonly lan: string;
   readonly lanOnly: boolean;
   readonly groups: readonly string[];
+  /** Names of granted host devices. */
+  readonly devices: readonly string[];
   readonly ownGroup: boolean;
   readonly ssh: boolean;
   readonly ports: string;
@@ -36,7 +38,7 @@ export interface Draft extends TypedSize {
 
 export const emptyDraft: Draft = {
   name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "t3.micro", vcpus: "2", memory: "1", disk: "",
-  subnet: "", lan: "", lanOnly: false, groups: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
+  subnet: "", lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
 };
 
 /** An offer, the values to start with, and remarks about those values. */
@@ -47,7 +49,7 @@ export async function startIn(region: string, wanted = ""): Promise<Start> {
   const offer = await offerOf(region, wanted);
   const usual = offer.images.find((i) => offer.architectures.includes(i.arch)) ?? offer.images[0];
   const image = (wanted === "" ? usual : offer.images.find((i) => i.id === wanted))?.id ?? "";
-  return { offer, values: { image, subnet: "", key: offer.keys[0] ?? newKey }, notes: wanted !== "" && image === "" ? [w.missingImage(wanted)] : [] };
+  return { offer, values: { image, devices: [], subnet: "", key: offer.keys[0] ?? newKey }, notes: wanted !== "" && image === "" ? [w.missingImage(wanted)] : [] };
 }
 
 /** Starts in the region that has an image. */

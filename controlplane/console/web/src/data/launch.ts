@@ -3,6 +3,7 @@ import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { about, ec2, messageOf, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { devicesTag } from "./devices.ts";
 import { createGroup, discardGroup } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
@@ -13,7 +14,7 @@ import { anywhere, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
 import { parsePorts, portSpec, sshPort } from "./ports.ts";
 import { sizeFor, type Needs, type Size } from "./sizes.ts";
-import type { Order } from "./tools.ts";
+import { tagsOf, type Order } from "./tools.ts";
 
 const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((b) => b.toString(16).padStart(2, "0")).join("");
 
@@ -46,6 +47,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     name, count, image: d.image || "ami-...", subnet: d.subnet, profile: d.profile, data: d.data,
     type: size instanceof Error ? "..." : size.name,
     key: addsKey ? unused(`${slug}-${d.key === newKey ? "key" : pastedSuffix}`, offer.keys) : d.key,
+    tags: d.devices.length === 0 ? {} : { [devicesTag]: d.devices.join(",") },
     numbering: count > 1 && name !== "" ? numberingOf(name) : null,
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports } : null,
@@ -58,13 +60,13 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
 
 /** The parameters of RunInstances, without the new security group. */
 export function paramsOf(o: Order): Params {
-  const nameTag = { "TagSpecification.1.ResourceType": "instance", "TagSpecification.1.Tag.1.Key": "Name", "TagSpecification.1.Tag.1.Value": o.name };
+  const tags = tagsOf(o).flatMap(([key, value], n) => [[`TagSpecification.1.Tag.${n + 1}.Key`, key], [`TagSpecification.1.Tag.${n + 1}.Value`, value]]);
   return {
     ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count,
     ...(o.lan === null ? { SecurityGroupId: o.groups, SubnetId: o.subnet || undefined } : lanInterfaces(o.lan, o.subnet, o.groups)),
     KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: base64(o.data) || undefined,
     ...(o.root.size === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": o.root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size }),
-    ...(o.name === "" ? {} : nameTag),
+    ...(tags.length === 0 ? {} : { "TagSpecification.1.ResourceType": "instance", ...Object.fromEntries(tags) }),
   };
 }
 

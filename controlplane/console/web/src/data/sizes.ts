@@ -13,6 +13,8 @@ export interface Size {
   readonly store: boolean;
   /** Each instance has its own cores and huge pages. */
   readonly dedicated?: boolean;
+  /** Its GPUs, such as "1 × NVIDIA T4". */
+  readonly gpus?: string;
 }
 
 /** What an image or an instance requires of a type. */
@@ -28,12 +30,15 @@ export async function listSizes(region: string, params: Params = {}): Promise<Si
     uefi: t.list("supportedBootModes").some((mode) => mode.text() === "uefi"),
     store: t.text("instanceStorageSupported") === "true",
     dedicated: t.list("processorInfo", "supportedFeatures").some((feature) => feature.text() === "dedicated-cores"),
+    gpus: t.list("gpuInfo", "gpus").map((g) => `${g.text("count")} × ${g.text("manufacturer")} ${g.text("name")}`).join(", "),
   })).sort((a, b) => a.memory - b.memory || a.vcpus - b.vcpus);
 }
 
 export const suitable = (sizes: readonly Size[], needs: Needs): Size[] => sizes.filter((s) => s.arch === needs.arch && (s.uefi || !needs.uefi));
 
-export const sizeLabel = (s: Size): string => `${s.name}: ${w.size(s.vcpus, s.memory)}${s.dedicated === true ? w.dedicated : ""}`;
+export const sizeText = (s: Size): string => w.size(s.vcpus, s.memory) + (s.dedicated === true ? w.dedicated : "") + (s.gpus ? `, ${s.gpus}` : "");
+
+export const sizeLabel = (s: Size): string => `${s.name}: ${sizeText(s)}`;
 
 /** Writes MiB as the memory field takes them. */
 export const memoryText = (mib: number): string => (mib % 256 === 0 ? String(mib / 1024) : `${mib}M`);

@@ -17,6 +17,8 @@ export interface Order {
   readonly profile: string;
   readonly data: string;
   readonly name: string;
+  /** The instances' tags other than Name. */
+  readonly tags: Readonly<Record<string, string>>;
   /** How several instances are named, if they have a name. */
   readonly numbering: Numbering | null;
   /** The root volume; a size of 0 is the image's. */
@@ -29,7 +31,9 @@ export const quoted = (s: string): string => (/^[\w@%+=:,./-]+$/.test(s) ? s : `
 const py = (value: unknown): string => JSON.stringify(value);
 const hcl = (value: unknown): string => py(value).replace(/([$%])\{/g, "$1$1{");
 const lines = (between: string, all: readonly (string | false)[]): string => all.filter((s) => s !== false).join(between);
-const tags = (o: Order): string => py([{ ResourceType: "instance", Tags: [{ Key: "Name", Value: o.name }] }]);
+/** All tags of a launch, as keys and values. */
+export const tagsOf = (o: Order): [string, string][] => Object.entries({ ...(o.name === "" ? {} : { Name: o.name }), ...o.tags });
+const tags = (o: Order): string => py([{ ResourceType: "instance", Tags: tagsOf(o).map(([Key, Value]) => ({ Key, Value })) }]);
 const disks = (o: Order): string => py([{ DeviceName: o.root.device, Ebs: { VolumeSize: o.root.size } }]);
 
 /** The IDs of a launch's groups. `created` is the tool's expression for the ID of the new group. */
@@ -93,7 +97,7 @@ function shellLaunch(o: Order): string {
     o.profile !== "" && `--iam-instance-profile ${quoted(py({ Name: o.profile }))}`,
     o.root.size > 0 && `--block-device-mappings ${quoted(disks(o))}`,
     o.data !== "" && `--user-data ${quoted(o.data)}`,
-    o.name !== "" && `--tag-specifications ${quoted(tags(o))}`,
+    tagsOf(o).length > 0 && `--tag-specifications ${quoted(tags(o))}`,
     o.numbering !== null && "--query 'Instances[].InstanceId' --output text",
   ]);
   if (o.numbering === null) return run;
@@ -114,7 +118,7 @@ function hclLaunch(o: Order): string {
     o.profile !== "" && `iam_instance_profile = ${hcl(o.profile)}`,
     o.root.size > 0 && `root_block_device { volume_size = ${o.root.size} }`,
     o.data !== "" && `user_data = ${hcl(o.data)}`,
-    o.name !== "" && `tags = { Name = ${name} }`,
+    tagsOf(o).length > 0 && `tags = { ${tagsOf(o).map(([k, v]) => (k === "Name" ? `Name = ${name}` : `${hcl(k)} = ${hcl(v)}`)).join(", ")} }`,
   ])}\n}`;
 }
 
@@ -128,7 +132,7 @@ function pyLaunch(o: Order): string {
     o.profile !== "" && `IamInstanceProfile=${py({ Name: o.profile })}`,
     o.root.size > 0 && `BlockDeviceMappings=${disks(o)}`,
     o.data !== "" && `UserData=${py(o.data)}`,
-    o.name !== "" && `TagSpecifications=${tags(o)}`,
+    tagsOf(o).length > 0 && `TagSpecifications=${tags(o)}`,
   ])})`;
   if (o.numbering === null) return run;
   return `launched = ${run}["Instances"]\nfor n, i in enumerate(launched, ${o.numbering.first}):\n` +

@@ -3,14 +3,14 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { describeInstance, profileIn, userDataOf } from "../data/instance-settings.ts";
-import { listSizes } from "../data/sizes.ts";
+import { listSizes, sizeText } from "../data/sizes.ts";
 import { hardwareForm } from "../forms/cds.ts";
 import { roleForm, sizeForm, userDataForm } from "../forms/instance-settings.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { Wrong, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { hardwareWords } from "../words/cds.ts";
-import { settingWords as w, sizeWords } from "../words/instance-settings.ts";
+import { settingWords as w } from "../words/instance-settings.ts";
 
 /** Loads a value again whenever one of `keys` changes. The value is null until then, and after a failure. */
 function useLoaded<T>(load: () => Promise<T>, keys: readonly unknown[]): [T | null, failure: unknown] {
@@ -38,7 +38,7 @@ export function SizeSetting({ i }: { i: Instance }): VNode {
     <>
       <dt>{words.details.type}</dt>
       <dd class="setting">
-        {i.type}{size !== undefined && <span class="quiet">{sizeWords.size(size.vcpus, size.memory)}{size.dedicated === true && sizeWords.dedicated}</span>}
+        {i.type}{size !== undefined && <span class="quiet">{sizeText(size)}</span>}
         <Change i={i} label={w.size.open} form={() => sizeForm(i)} />
       </dd>
     </>

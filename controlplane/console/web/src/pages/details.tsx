@@ -8,6 +8,7 @@ import { Part, Wrong, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
+import { DeviceSetting } from "./devices.tsx";
 
 const w = words.details;
 
@@ -80,6 +81,7 @@ export function Details({ i }: { i: Instance }): VNode {
         <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
         <SizeSetting i={i} />
         <HardwareSetting i={i} />
+        <DeviceSetting i={i} />
         <RoleSetting i={i} />
         <UserDataSetting i={i} />
         {host() !== "" && <Setting i={i} label={w.host} read={host} write={i.state === "running" && near.length > 1 ? move : null} choices={near}>{to !== "" && to !== host() && <span role="status">{w.moves(to)}</span>}</Setting>}

@@ -12,6 +12,7 @@ import { Command, Dialog, Meter, Wrong, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
+import { Inventory } from "./devices.tsx";
 import { coreWords, hostWords } from "../words/hosts.ts";
 import { DedicatedCores } from "./host-cores.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
@@ -32,6 +33,7 @@ export function Hosts(): VNode {
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><Wrong of={c.operatorFailure} /></div>}
+      {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />
       {graphed !== undefined && <HostGraphs host={graphed} all={c.hosts} />}
       {cluster !== "alone" && <Servers of={cluster} />}

@@ -79,7 +79,8 @@ export function SizeFields(p: Props & { size: Size | null }): VNode {
   const sizes = size === null || offered.includes(size) ? offered : [size, ...offered];
   const open = c.hosts.filter((h) => h.Up && !h.Cordoned && !h.Draining && h.Zone.startsWith(offer.region));
   const room = (s: Size): string =>
-    (c.hosts.length === 0 || s.dedicated === true ? "" : w.room(open.reduce((n, h) => n + Math.floor(Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / s.memory), 0)));
+    (c.hosts.length === 0 || s.dedicated === true || s.gpus ? ""
+      : w.room(open.reduce((n, h) => n + Math.floor(Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / s.memory), 0)));
   const select = (e: Typed): void => {
     const chosen = sizes.find((s) => s.name === e.currentTarget.value);
     if (chosen !== undefined) p.set(typedSize(chosen));

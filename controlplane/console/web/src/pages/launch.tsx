@@ -13,6 +13,7 @@ import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
+import { DeviceFields } from "./devices.tsx";
 import { FirstBoot, General, NetworkFields, SizeFields } from "./launch-fields.tsx";
 import { LANFields } from "./launch-lan.tsx";
 import { Plan } from "./plan.tsx";
@@ -130,6 +131,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
         <div class="stack form">
           <General {...fields} /><SizeFields {...fields} size={resolved.size} />
           <NetworkFields {...fields}><LANFields {...fields} reload={reload} /></NetworkFields>
+          <DeviceFields region={offer.region} chosen={draft.devices} set={(devices) => set({ devices })} />
           <FirstBoot {...fields} />
         </div>
         <aside class="plan">
