@@ -68,9 +68,11 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	for _, need := range i.Devices {
 		var own, clean []model.DeviceRef
 		for d := range freeDevicesOf(tx, b.Host) {
-			if pool := d.Pool(); !pool.Serves(i.Account, need) {
+			pool := d.Pool()
+			if !pool.Serves(i.Account, need) {
 				continue
-			} else if pool.Account == "" {
+			}
+			if pool.Account == "" {
 				clean = append(clean, d.DeviceRef)
 			} else if own = append(own, d.DeviceRef); len(own) == need.Count {
 				break

@@ -66,6 +66,15 @@ func (p *placer) reuses(h *Host) bool {
 	})
 }
 
+// choices returns how many untouched hosts from an index are compared for each boot. The device indexes round their
+// figures, so their first eight hosts are only a sample of equals, and comparing that many would gain little.
+func (p *placer) choices() int {
+	if len(p.r.Devices) > 0 {
+		return 2
+	}
+	return ahead
+}
+
 // fromPools is Hosts.Ordered, restricted to the hosts with a free device of the request's first class.
 func (p *placer) fromPools(x Index) (iter.Seq[Host], bool) {
 	if len(p.r.Devices) == 0 {

@@ -170,7 +170,7 @@ func (f *filling) other(hosts []*inHand, order []int) (index, partition int) {
 func (f *filling) pull(aside int) {
 	wanted := 1 // of hosts in their order
 	if f.indexed {
-		wanted = ahead
+		wanted = f.choices()
 	}
 	for f.fresh-aside < wanted {
 		if f.indexed && f.seen >= enough && len(f.assignments) >= f.r.Min {
