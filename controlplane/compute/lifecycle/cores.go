@@ -97,7 +97,7 @@ func (s *hosts) Nodes(id string, r *scheduler.Request) []scheduler.Node {
 		return nodes
 	}
 	nodes = append(nodes, scheduler.Node{ID: scheduler.AnyNode})
-	free, nodeOf := freeDevicesOf(s.r, id), deviceNodes(s.r, id)
+	free, nodeOf := slices.Collect(freeDevicesOf(s.r, id)), deviceNodes(s.r, id)
 	for at, n := range nodes {
 		nodes[at].Devices = map[string]int{}
 		for _, d := range free {

@@ -65,23 +65,31 @@ func recountDevices(tx *store.Tx, host string) error {
 
 // pickDevices chooses the devices of a new boot. It prefers devices that the account has used before.
 func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
+	if len(i.Devices) == 0 {
+		return nil
+	}
+	used := func(d *model.Device) bool { return d.Pool().Account != "" }
+	free, preferred := freeDevicesOf(tx, b.Host), used
+	if b.Pinning.IsSet() { // its NUMA node matters more
+		free = slices.Values(nearDevices(tx, b, firstThose(slices.Collect(free), used)))
+		preferred = func(*model.Device) bool { return true }
+	}
 	for _, need := range i.Devices {
-		var own, clean []model.DeviceRef
-		for d := range freeDevicesOf(tx, b.Host) {
-			pool := d.Pool()
-			if !pool.Serves(i.Account, need) {
+		var first, others []model.DeviceRef
+		for d := range free {
+			if !d.Pool().Serves(i.Account, need) {
 				continue
 			}
-			if pool.Account == "" {
-				clean = append(clean, d.DeviceRef)
-			} else if own = append(own, d.DeviceRef); len(own) == need.Count {
+			if !preferred(d) {
+				others = append(others, d.DeviceRef)
+			} else if first = append(first, d.DeviceRef); len(first) == need.Count {
 				break
 			}
 		}
-		if len(own)+len(clean) < need.Count { // the scheduler counted them in this transaction
+		if len(first)+len(others) < need.Count { // the scheduler counted them in this transaction
 			return fmt.Errorf("boot %s: host %s has too few free devices of the class %s", b.ID, b.Host, need.Class)
 		}
-		b.Devices = append(b.Devices, append(own, clean...)[:need.Count]...)
+		b.Devices = append(b.Devices, append(first, others...)[:need.Count]...)
 	}
 	return nil
 }
