@@ -298,6 +298,9 @@ func (h watchedHyp) Signal(ctx context.Context, id string, epoch int64, s hyperv
 }
 
 func (h watchedHyp) Plug(ctx context.Context, id string, epoch int64, d hypervisor.Device, want hypervisor.DeviceState) error {
+	if _, usb := d.(hypervisor.HostDevice); usb {
+		return h.w.effect(func() error { return h.Hypervisor.Plug(ctx, id, epoch, d, want) })
+	}
 	return h.w.effect(func() error {
 		n, nic := d.(hypervisor.NIC)
 		if !nic {

@@ -31,6 +31,9 @@ type host struct {
 	LargeSnapshot string
 	Loading       string // a volume that is loading from LargeSnapshot
 
+	DeviceInstance string // a second instance, which has devices of the host
+	DeviceBoot     string // the host's boot ID when that instance was last started
+
 	Checked int // the length of the console log that has been searched for AppArmor denials
 }
 
@@ -61,7 +64,11 @@ func TestHost(t *testing.T) {
 		{"loading", h.loading},
 		{"restart", h.restart},
 		{"upgrade", h.upgrade},
+		{"devices", h.devices},
+		{"usb_reset", h.usbReset},
 		{"reboot", h.reboot},
+		{"devices_after_reboot", h.devicesAfterReboot},
+		{"devices_freed", h.devicesFreed},
 		{"power_cut", h.powerCut},
 		{"terminate", h.terminate},
 		{"purge", h.purge},

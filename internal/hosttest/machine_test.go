@@ -55,6 +55,7 @@ func (m *machine) create(t *testing.T) {
 	m.Image = local(t, exec.Command("../../deploy/cached-guest.sh", "host"))
 	local(t, exec.Command("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", m.Image, m.path(rootDisk)))
 	local(t, exec.Command("mke2fs", "-q", "-F", "-t", "ext4", "-E", "lazy_itable_init=0", m.path(snapshotDisk), "4G"))
+	m.createSpareDisks(t)
 	check(t, os.MkdirAll(m.path(sharedDir), 0o755))
 	var err error
 	_, m.Key, err = ed25519.GenerateKey(nil)
@@ -105,12 +106,13 @@ func (m *machine) arguments(t *testing.T) []string {
 	// QEMU's emulation includes AMD's virtualization. It gets one vCPU, because emulation with several threads can hang.
 	cpu := []string{"-accel", "tcg,tb-size=1024", "-cpu", "EPYC,+svm,+npt", "-smp", "1"}
 	if m.Nested {
-		cpu = []string{"-accel", "kvm", "-cpu", "host", "-smp", strconv.Itoa(min(runtime.NumCPU(), 4))}
+		cpu = []string{"-accel", "kvm,kernel-irqchip=split", "-cpu", "host", "-smp", strconv.Itoa(min(runtime.NumCPU(), 4))}
 	}
 	public, err := ssh.NewPublicKey(m.Key.Public())
 	check(t, err)
 	kernel := []string{
 		"root=/dev/vda rw panic=-1 console=ttyS0",
+		"intel_iommu=on iommu=pt",
 		// AppArmor's denials are notices. All of them must reach the console.
 		"loglevel=6 sysctl.kernel.printk_ratelimit=0",
 		"systemd.show_status=1 systemd.ssh_auto=no systemd.default_timeout_start_sec=600",
@@ -120,16 +122,17 @@ func (m *machine) arguments(t *testing.T) []string {
 		"systemd.mask=user@0.service",
 	}
 	image := strings.TrimSuffix(m.Image, ".qcow2")
-	return append(cpu,
+	return append(append(cpu, m.spareHardware()...),
 		"-nodefaults", "-no-user-config", "-display", "none", "-machine", "q35,sata=off,smbus=off", "-m", "3G",
 		"-no-reboot", // a reboot ends QEMU, which the test can see
 		"-kernel", image+".vmlinuz", "-initrd", image+".initrd", "-append", strings.Join(kernel, " "),
-		"-drive", "if=none,id=root,format=qcow2,discard=unmap,file="+m.path(rootDisk), "-device", "virtio-blk-pci,drive=root",
-		"-drive", "if=none,id=snapshots,format=raw,file="+m.path(snapshotDisk), "-device", "virtio-blk-pci,drive=snapshots",
-		"-virtfs", "local,mount_tag=shared,security_model=none,readonly=on,path="+m.path(sharedDir),
+		"-drive", "if=none,id=root,format=qcow2,discard=unmap,file="+m.path(rootDisk), "-device", "virtio-blk-pci,drive=root,bus=pcie.0",
+		"-drive", "if=none,id=snapshots,format=raw,file="+m.path(snapshotDisk), "-device", "virtio-blk-pci,drive=snapshots,bus=pcie.0",
+		"-fsdev", "local,id=shared,security_model=none,readonly=on,path="+m.path(sharedDir),
+		"-device", "virtio-9p-pci,fsdev=shared,mount_tag=shared,bus=pcie.0",
 		// With restrict=on, the machine reaches nothing outside itself.
 		"-netdev", "user,id=uplink,restrict=on,ipv6=off,hostfwd=tcp:"+m.Address+"-:22",
-		"-device", "virtio-net-pci,netdev=uplink,romfile=", "-device", "virtio-rng-pci",
+		"-device", "virtio-net-pci,netdev=uplink,romfile=,bus=pcie.0", "-device", "virtio-rng-pci,bus=pcie.0",
 		"-chardev", "file,id=console,append=on,path="+m.path(consoleLog), "-serial", "chardev:console")
 }
 

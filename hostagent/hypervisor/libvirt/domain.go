@@ -11,7 +11,10 @@ import (
 type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
 // devices are all that a guest has, in the order of their PCI slots. Ports come last: they count the others.
-var devices = []device{smbios, loader, cpu, hyperV, disks, cdDrives, nics, console, display, tablet, rng, balloon, panics, tpm, guestAgent, tuning, ports}
+var devices = []device{
+	smbios, loader, cpu, hyperV, disks, cdDrives, nics, console, display, tablet, rng, balloon, panics, tpm, guestAgent, tuning,
+	hostDevices, ports,
+}
 
 // DomainXML returns the definition of a guest. Nothing in it is left for libvirt or
 // QEMU to find out by looking into a file that a guest has written.
@@ -19,7 +22,7 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if spec.ARM64() && spec.UEFI == nil {
 		return "", fmt.Errorf("domain of %s: an arm64 guest can only boot with UEFI", spec.Instance)
 	}
-	meta, err := metadataXML(spec.Instance, spec.Epoch, spec.TPM())
+	meta, err := metadataXML(spec.Instance, spec.Epoch, spec.TPM(), deviceIDs(spec)...)
 	if err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
@@ -42,6 +45,9 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	board(d, spec)
 	for _, add := range devices {
 		add(d, spec)
+	}
+	if err := vfio(d, spec); err != nil {
+		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}
 	xml, err := d.Marshal()
 	if err != nil {

@@ -321,6 +321,9 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 		}
 		return g, nil
 	}
+	for id := range strings.FieldsSeq(e.Devices) {
+		g.HostDevices = append(g.HostDevices, hypervisor.HeldDevice{ID: id})
+	}
 	definition, err := d.definition(ctx, dom)
 	if err != nil {
 		return hypervisor.Guest{}, noGuest(err)

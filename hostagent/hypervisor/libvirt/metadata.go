@@ -18,11 +18,13 @@ type bootElement struct {
 	Instance string   `xml:"instance,attr"`
 	Epoch    int64    `xml:"epoch,attr"`
 	TPM      string   `xml:"tpm,attr"`
+	// Devices has the IDs of the guest's host devices, separated by spaces. A USB device stays listed while it is unplugged.
+	Devices string `xml:"devices,attr"`
 }
 
 // metadataXML returns the element. It is written by hand as encoding/xml knows no
 // prefixes, which libvirt insists on.
-func metadataXML(instance string, epoch int64, tpm string) (string, error) {
+func metadataXML(instance string, epoch int64, tpm string, devices ...string) (string, error) {
 	if epoch <= 0 {
 		return "", fmt.Errorf("epoch %d: must be positive", epoch)
 	}
@@ -32,12 +34,15 @@ func metadataXML(instance string, epoch int64, tpm string) (string, error) {
 		}
 	}
 	more := ""
-	if tpm != "" {
-		var path strings.Builder
-		if err := xml.EscapeText(&path, []byte(tpm)); err != nil {
+	for _, attr := range []struct{ name, value string }{{"tpm", tpm}, {"devices", strings.Join(devices, " ")}} {
+		if attr.value == "" {
+			continue
+		}
+		var value strings.Builder
+		if err := xml.EscapeText(&value, []byte(attr.value)); err != nil {
 			return "", err
 		}
-		more = fmt.Sprintf(` tpm="%s"`, &path)
+		more += fmt.Sprintf(` %s="%s"`, attr.name, &value)
 	}
 	return fmt.Sprintf(`<mica:boot xmlns:mica=%q instance=%q epoch="%d"%s/>`, namespace, instance, epoch, more), nil
 }

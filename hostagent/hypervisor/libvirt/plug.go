@@ -30,6 +30,8 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 		call, err = plugNIC(have, dev, want)
 	case hypervisor.Disk:
 		call, err = plugDisk(def, dev, want)
+	case hypervisor.HostDevice:
+		call, err = plugUSB(have.Hostdevs, dev, want)
 	}
 	if err != nil {
 		return fail(err)
@@ -228,6 +230,7 @@ func readParts(definition string, g *hypervisor.Guest) error {
 				Name string `xml:"name,attr"`
 			} `xml:"source"`
 		} `xml:"devices>disk"`
+		Hostdevs []usbPart `xml:"devices>hostdev"`
 	}
 	if err := xml.Unmarshal([]byte(definition), &def); err != nil {
 		return err
@@ -241,5 +244,5 @@ func readParts(definition string, g *hypervisor.Guest) error {
 			g.Disks[d.Serial] = hypervisor.Up
 		}
 	}
-	return nil
+	return readUSB(def.Hostdevs, g.HostDevices)
 }

@@ -1,0 +1,204 @@
+package libvirt
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"math/bits"
+	"slices"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// hostDevices adds the parts of the host that libvirt finds an address for: whole disks and USB devices.
+func hostDevices(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	for _, dev := range spec.HostDevices {
+		switch {
+		case dev.Disk != "":
+			disk := wholeDisk(dev, freeName(d.Devices.Disks, ""))
+			if !spec.IdleIOThreads {
+				disk.Driver.IOThread = nextIOThread(d)
+			}
+			d.Devices.Disks = append(d.Devices.Disks, disk)
+		case dev.USB != (hypervisor.USBAddress{}):
+			addUSBController(d)
+			d.Devices.Hostdevs = append(d.Devices.Hostdevs, usbHostdev(dev))
+		}
+	}
+}
+
+// wholeDisk is a disk of the host as a raw virtio disk. It bypasses the host's page cache. The guest sees I/O errors,
+// so that its RAID or ZFS can handle them.
+func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
+	disk := libvirtxml.DomainDisk{
+		Device: "disk",
+		Driver: &libvirtxml.DomainDiskDriver{
+			Name: "qemu", Type: "raw", Cache: "none", IO: "native", Discard: "unmap", ErrorPolicy: "report", RErrorPolicy: "report",
+		},
+		Source:       &libvirtxml.DomainDiskSource{Block: &libvirtxml.DomainDiskSourceBlock{Dev: dev.Disk}},
+		BackingStore: &libvirtxml.DomainDiskBackingStore{},
+		Target:       &libvirtxml.DomainDiskTarget{Dev: name, Bus: "virtio"},
+		Serial:       dev.Serial,
+	}
+	if dev.LogicalBlock > 0 { // a partition table only fits the sector size that it was written with
+		disk.BlockIO = &libvirtxml.DomainDiskBlockIO{
+			LogicalBlockSize: uint(dev.LogicalBlock), PhysicalBlockSize: uint(max(dev.PhysicalBlock, dev.LogicalBlock)),
+		}
+	}
+	return disk
+}
+
+// usbAlias names a USB device in the domain. libvirt keeps aliases that start with "ua-".
+func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x", sha256.Sum256([]byte(id))) }
+
+// usbHostdev names the device by its address, because libvirt cannot select a device by its serial number.
+func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
+	return libvirtxml.DomainHostdev{
+		Alias: &libvirtxml.DomainAlias{Name: usbAlias(dev.ID)},
+		SubsysUSB: &libvirtxml.DomainHostdevSubsysUSB{Source: &libvirtxml.DomainHostdevSubsysUSBSource{
+			Address: &libvirtxml.DomainAddressUSB{Bus: new(uint(dev.USB.Bus)), Device: new(uint(dev.USB.Device))},
+		}},
+	}
+}
+
+// plugUSB connects or disconnects a USB device of a guest that started with it.
+func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hypervisor.DeviceState) (plugCall, error) {
+	alias := usbAlias(dev.ID)
+	has := slices.ContainsFunc(have, func(h libvirtxml.DomainHostdev) bool { return h.Alias != nil && h.Alias.Name == alias })
+	switch {
+	case has == (want != hypervisor.Gone):
+		return nil, nil
+	case has:
+		return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+			return l.DomainDetachDeviceAlias(dom, alias, live)
+		}, nil
+	case dev.USB == (hypervisor.USBAddress{}):
+		return nil, errors.New("only USB devices can be plugged into a running guest")
+	}
+	h := usbHostdev(dev)
+	text, err := h.Marshal()
+	return attach(text), err
+}
+
+// usbPart is what readParts needs of a hostdev element.
+type usbPart struct {
+	Alias struct {
+		Name string `xml:"name,attr"`
+	} `xml:"alias"`
+	Address struct {
+		Bus    string `xml:"bus,attr"` // that of a PCI device is hexadecimal
+		Device int    `xml:"device,attr"`
+	} `xml:"source>address"`
+}
+
+// readUSB sets the address of each USB device that is plugged into the guest.
+func readUSB(parts []usbPart, held []hypervisor.HeldDevice) error {
+	for i := range held {
+		alias := usbAlias(held[i].ID)
+		if at := slices.IndexFunc(parts, func(p usbPart) bool { return p.Alias.Name == alias }); at >= 0 {
+			held[i].USB.Device = parts[at].Address.Device
+			if _, err := fmt.Sscan(parts[at].Address.Bus, &held[i].USB.Bus); err != nil {
+				return fmt.Errorf("the bus of the USB device %s: %w", held[i].ID, err)
+			}
+		}
+	}
+	return nil
+}
+
+// deviceIDs returns the IDs of a guest's host devices, for the domain's metadata.
+func deviceIDs(spec hypervisor.Spec) []string {
+	var ids []string
+	for _, dev := range spec.HostDevices {
+		ids = append(ids, dev.ID)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// vfio adds PCI functions and mediated devices. They get root ports after all others, so the guest's other devices keep
+// their addresses and names. libvirt binds the functions to vfio-pci at the start, and gives them back when QEMU ends.
+func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
+	if !slices.ContainsFunc(spec.HostDevices, hypervisor.HostDevice.VFIO) {
+		return nil
+	}
+	have := 0
+	for _, c := range d.Devices.Controllers {
+		if c.Model == "pcie-root-port" {
+			have++
+		}
+	}
+	last := max(have, onPorts(d.Devices))
+	var mmioMiB int64
+	for _, dev := range spec.HostDevices {
+		slots, err := vfioSlots(dev)
+		if err != nil {
+			return err
+		}
+		for _, functions := range slots {
+			last++
+			for n, h := range functions {
+				h.Address = &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{
+					Domain: new(uint(0)), Bus: new(uint(last)), Slot: new(uint(0)), Function: new(uint(n)),
+				}}
+				if n == 0 && len(functions) > 1 {
+					h.Address.PCI.MultiFunction = "on"
+				}
+				d.Devices.Hostdevs = append(d.Devices.Hostdevs, h)
+			}
+		}
+		mmioMiB += dev.MMIOMiB
+	}
+	for n := have + 1; n <= last; n++ {
+		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "pci", Index: new(uint(n)), Model: "pcie-root-port"})
+	}
+	addressSpace(d, spec, mmioMiB)
+	return nil
+}
+
+// vfioSlots returns a device's functions by their slot on the host. The functions of a card stay together, because the
+// drivers of a GPU and of its sound function expect that.
+func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, err error) {
+	if dev.MDev != "" {
+		return [][]libvirtxml.DomainHostdev{{{SubsysMDev: &libvirtxml.DomainHostdevSubsysMDev{
+			Model: "vfio-pci", Display: "off",
+			Source: &libvirtxml.DomainHostdevSubsysMDevSource{Address: &libvirtxml.DomainAddressMDev{UUID: dev.MDev}},
+		}}}}, nil
+	}
+	var previous [3]uint
+	for i, address := range dev.PCI {
+		var domain, bus, slot, function uint
+		if _, err := fmt.Sscanf(address, "%x:%x:%x.%x", &domain, &bus, &slot, &function); err != nil {
+			return nil, fmt.Errorf("invalid PCI address %q: %w", address, err)
+		}
+		if now := [3]uint{domain, bus, slot}; i == 0 || now != previous {
+			slots, previous = append(slots, nil), now
+		}
+		slots[len(slots)-1] = append(slots[len(slots)-1], libvirtxml.DomainHostdev{Managed: "yes", SubsysPCI: &libvirtxml.DomainHostdevSubsysPCI{
+			Source: &libvirtxml.DomainHostdevSubsysPCISource{
+				Address: &libvirtxml.DomainAddressPCI{Domain: &domain, Bus: &bus, Slot: &slot, Function: &function},
+			},
+		}})
+	}
+	return slots, nil
+}
+
+// ovmfWindowMiB is the default size of the 64-bit window in which OVMF places the memory regions of PCI devices.
+const ovmfWindowMiB = 32 << 10
+
+// addressSpace makes room for the memory regions of large GPUs. A region is aligned to its size, so the window is at
+// least twice as large as the regions. SeaBIOS, and the firmware of arm64, size their windows themselves.
+func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec, mmioMiB int64) {
+	if spec.ARM64() || 2*mmioMiB <= ovmfWindowMiB {
+		return
+	}
+	if spec.UEFI != nil { // libvirt's own element for fw_cfg refuses OVMF's names
+		window := uint64(1) << bits.Len64(uint64(2*mmioMiB-1))
+		addQEMUArgs(d, "-fw_cfg", fmt.Sprintf("name=opt/ovmf/X-PciMmio64Mb,string=%d", window))
+	}
+	if spec.Accel == hypervisor.KVM { // a named processor model has 40 address bits
+		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
+	}
+}
