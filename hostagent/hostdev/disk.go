@@ -93,6 +93,7 @@ func (l Linux) diskUnits(disks []*blockDevice) []*unit {
 		}
 		u := l.diskUnit(d, links[d.name])
 		switch {
+		case d.use != "": // protect gives this more useful reason
 		case len(links[d.name]) == 0:
 			u.refuse("it has no name in %s, so Mica cannot recognize it after a reboot", byID)
 		case read(dir, "ro") == "1":

@@ -94,8 +94,9 @@ func (l Linux) addStorageSystems(used uses) {
 	}
 	for _, pattern := range cephLinks {
 		for _, path := range glob(pattern) {
-			target, _ := os.Readlink(path)
-			used.add(l.deviceName(target), "belongs to a Ceph OSD")
+			if node := resolve(path); node != "" {
+				used.add(filepath.Base(node), "belongs to a Ceph OSD")
+			}
 		}
 	}
 	for _, path := range glob("sys/block/loop*/loop/backing_file") {

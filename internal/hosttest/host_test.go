@@ -32,7 +32,6 @@ type host struct {
 	Loading       string // a volume that is loading from LargeSnapshot
 
 	DeviceInstance string // a second instance, which has devices of the host
-	DeviceBoot     string // the host's boot ID when that instance was last started
 
 	Checked int // the length of the console log that has been searched for AppArmor denials
 }
@@ -64,6 +63,7 @@ func TestHost(t *testing.T) {
 		{"loading", h.loading},
 		{"restart", h.restart},
 		{"upgrade", h.upgrade},
+		{"device_inventory", h.deviceInventory},
 		{"devices", h.devices},
 		{"usb_reset", h.usbReset},
 		{"reboot", h.reboot},
@@ -76,7 +76,7 @@ func TestHost(t *testing.T) {
 		// A run is expensive, so a step that reports errors but reaches its end does not stop the later steps.
 		aborted := false
 		t.Run(step.name, func(t *testing.T) {
-			defer h.afterStep(t)
+			t.Cleanup(func() { h.afterStep(t) }) // after the step's own cleanups
 			aborted = true
 			step.run(t)
 			aborted = false

@@ -68,7 +68,8 @@ func (h *host) install(t *testing.T) {
 		echo '/dev/vdb /srv/snapshots ext4 defaults 0 0' >> /etc/fstab
 		mount /srv/snapshots
 		printf '%%s\n' 'accel: kvm' 'region: [%s]' 'zones: [a]' 'root-access-key: %s' 'root-secret-key: %s' \
-			'snapshots: /srv/snapshots' >> /etc/mica/mica.yaml`, region, accessKey, secretKey)
+			'snapshots: /srv/snapshots' 'instance-types: /srv/types.yaml' >> /etc/mica/mica.yaml
+		echo '%s' > /srv/types.yaml`, region, accessKey, secretKey, instanceTypes)
 }
 
 func (h *host) unitProperty(t *testing.T, name string) string {

@@ -98,13 +98,19 @@ func (h *host) powerOn(t *testing.T) {
 	t.Helper()
 	public := h.Public
 	h.start(t)
-	h.awaitBoot(t)
-	ready := regexp.MustCompile(`Started .{0,12}mica\.service`)
-	wait(t, "systemd to start Mica", func() bool { return ready.Match(h.console()[h.BootStart:]) })
+	h.awaitService(t)
 	h.slowLoading(t)
 	h.awaitGuest(t)
 	expect(t, "the instance's public address", h.Public, public)
 	expect(t, "the data volume", h.read(t, h.Data, 0), dataAfterSnapshot)
 	h.confinement(t)
 	h.awaitBalancer(t)
+}
+
+// awaitService waits until the host has booted and systemd has started Mica.
+func (h *host) awaitService(t *testing.T) {
+	t.Helper()
+	h.awaitBoot(t)
+	ready := regexp.MustCompile(`Started .{0,12}mica\.service`)
+	wait(t, "systemd to start Mica", func() bool { return ready.Match(h.console()[h.BootStart:]) })
 }
