@@ -35,6 +35,8 @@ install -D -m 755 "$binary" "$tree/usr/bin/mica"
 install -D -m 644 "$here/systemd/mica.service" "$tree/lib/systemd/system/mica.service"
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
 install -D -m 644 "$here/debian/sysctl.conf" "$tree/usr/lib/sysctl.d/60-mica.conf"
+apparmor=/etc/apparmor.d/abstractions/libvirt-qemu.d/mica
+install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"
 install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
 if [ -e "$here/../NOTICE" ]; then install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"; fi
@@ -51,7 +53,7 @@ for shell in bash zsh fish; do
 done
 install -d "$tree/DEBIAN"
 install -m 755 "$here/debian/postinst" "$here/debian/prerm" "$here/debian/postrm" "$tree/DEBIAN/"
-echo /etc/mica/mica.yaml > "$tree/DEBIAN/conffiles"
+printf '%s\n' /etc/mica/mica.yaml "$apparmor" > "$tree/DEBIAN/conffiles"
 (cd "$tree" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
 cat > "$tree/DEBIAN/control" <<CONTROL
 Package: mica
