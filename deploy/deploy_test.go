@@ -260,8 +260,11 @@ func checkContents(t *testing.T, deb string) {
 		"usr/lib/modules-load.d/mica.conf":           "br_netfilter",
 		"usr/lib/sysctl.d/60-mica.conf":              "net.ipv4.ip_forward",
 		"usr/share/bash-completion/completions/mica": "completion for bash",
-		"DEBIAN/conffiles":                           "/etc/mica/mica.yaml",
-		"DEBIAN/md5sums":                             "usr/bin/mica",
+
+		"etc/apparmor.d/abstractions/libvirt-qemu.d/mica": "max_segments",
+
+		"DEBIAN/conffiles": "/etc/mica/mica.yaml",
+		"DEBIAN/md5sums":   "usr/bin/mica",
 	} {
 		b, err := os.ReadFile(filepath.Join(tree, path))
 		if err != nil || !strings.Contains(string(b), content) {
