@@ -109,8 +109,8 @@ func (h *host) deviceInventory(t *testing.T) {
 	expect(t, "the card's IOMMU group", strings.Join(h.hostDevices(t)[card].Members, " "), "0000:81:00.0 0000:81:00.1")
 }
 
-// devices launches an instance with the three devices. Its kernel has the drivers for SATA and USB.
-func (h *host) devices(t *testing.T) {
+// deviceLaunch launches an instance with the three devices. Its kernel has the drivers for SATA and USB.
+func (h *host) deviceLaunch(t *testing.T) {
 	image, err := os.ReadFile(guestimg.TinyGeneric(t))
 	check(t, err)
 	check(t, os.WriteFile(h.path(sharedDir, "generic.qcow2"), image, 0o644))
@@ -123,6 +123,12 @@ func (h *host) devices(t *testing.T) {
 		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "mica:devices",
 		"TagSpecification.1.Tag.1.Value", "zigbee,spare", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
 	h.DeviceInstance = out.ID
+	h.useDeviceInstance(t)
+	h.awaitState(t, "running")
+}
+
+// devices checks that the guest sees its devices, and that its writes reach both disks.
+func (h *host) devices(t *testing.T) {
 	h.useDeviceInstance(t)
 	h.expectDevices(t)
 

@@ -64,6 +64,7 @@ func TestHost(t *testing.T) {
 		{"restart", h.restart},
 		{"upgrade", h.upgrade},
 		{"device_inventory", h.deviceInventory},
+		{"device_launch", h.deviceLaunch},
 		{"devices", h.devices},
 		{"usb_reset", h.usbReset},
 		{"reboot", h.reboot},
@@ -136,16 +137,17 @@ func (h *host) afterStep(t *testing.T) {
 	}
 }
 
-// wait polls once a second. More frequent polls would take processor time from the work that the test is waiting for.
+// wait polls once a second, or less often if a poll is slow. Polls take processor time from the work that the test is waiting for.
 func wait(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	testkit.Wait(t, patience, what, func() bool {
+		began := time.Now()
 		if ok() {
 			return true
 		}
-		tick.Reset(time.Second)
+		tick.Reset(min(time.Second+4*time.Since(began), 15*time.Second))
 		<-tick.C
 		return false
 	})
