@@ -138,6 +138,7 @@ func TestFind(t *testing.T) {
 			[]string{nvmeDisk, nvme}},
 	} {
 		got, overlaps, err := Find(l, bootDevice(all[c.want.ID]))
+		got.USB.Connection = 0 // see TestAReconnectionWithTheSameNumberIsNoticed
 		if err != nil || !cmp.Equal(got, c.want) || !slices.Equal(overlaps, c.overlaps) {
 			t.Errorf("got %+v, %v, %v; want %+v, %v", got, overlaps, err, c.want, c.overlaps)
 		}
@@ -301,7 +302,19 @@ func TestADevicesStringsAreCleaned(t *testing.T) {
 	if r := list(t, l)[id].Report; r == nil || r.Description != ("QEMU [2J " + strings.Repeat("x", 300))[:maxText] {
 		t.Errorf("got %v", r)
 	}
-	if got, err := l.USBAddresses(id); err != nil || !slices.Equal(got, []hypervisor.USBAddress{{Bus: 1, Device: 2}}) {
+	if got, err := l.USBAddresses(id); err != nil || len(got) != 1 {
 		t.Errorf("its addresses: %v, %v", got, err)
+	}
+}
+
+func TestAReconnectionWithTheSameNumberIsNoticed(t *testing.T) {
+	l := capturedHost(t)
+	dir := l.path(directories.Replace("$USB/1-1"))
+	before := list(t, l)[stick].Guest.USB
+	if err := errors.Join(os.Rename(dir, dir+".old"), os.CopyFS(dir, os.DirFS(dir+".old"))); err != nil {
+		t.Fatal(err)
+	}
+	if after, err := l.USBAddresses(stick); err != nil || len(after) != 1 || after[0] == before || after[0].Device != before.Device {
+		t.Errorf("the address was %v and is %v (error: %v)", before, after, err)
 	}
 }

@@ -2,7 +2,9 @@ package hostdev
 
 import (
 	"cmp"
+	"os"
 	"slices"
+	"syscall"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -27,7 +29,8 @@ func (l Linux) usbDevices() ([]*unit, error) {
 		}
 		r.Identity = r.Id
 		address := hypervisor.USBAddress{Bus: int(readInt(0, e.dir, "busnum")), Device: int(readInt(0, e.dir, "devnum"))}
-		if address.Bus > 0 && address.Device > 0 { // else it was unplugged just now
+		if dir, err := os.Stat(e.dir); err == nil && address.Bus > 0 && address.Device > 0 { // else it was unplugged just now
+			address.Connection = dir.Sys().(*syscall.Stat_t).Ino // sysfs gives each new directory a new inode number
 			out = append(out, &unit{dirs: []string{e.dir}, Device: Device{Report: r, Guest: hypervisor.HostDevice{USB: address}}})
 		}
 	}

@@ -25,9 +25,12 @@ func (d HostDevice) Key() string { return d.ID }
 // VFIO reports whether the device accesses the guest's memory directly. The host then locks all of that memory.
 func (d HostDevice) VFIO() bool { return len(d.PCI) > 0 || d.MDev != "" }
 
-// USBAddress is the place of a USB device. The kernel gives a device a new number each time it is connected.
-// The zero value is no address.
-type USBAddress struct{ Bus, Device int }
+// USBAddress is the place of a USB device. It changes each time the device is connected. The zero value is no address.
+type USBAddress struct {
+	Bus, Device int
+	// Connection differs when the kernel uses a number again, as it does after the controller was reset.
+	Connection uint64
+}
 
 // HeldDevice is a HostDevice that a guest has.
 type HeldDevice struct {

@@ -54,7 +54,8 @@ func (m *machine) spareHardware() []string {
 		"-device", "pcie-root-port,id=m2,chassis=2,bus=pcie.0,addr=0x11", "-device", "nvme-subsys,id=subsystem",
 		"-device", "nvme,id=nvme,bus=m2,serial=SPAREDISK,subsys=subsystem,sriov_max_vfs=1,sriov_vq_flexible=2,sriov_vi_flexible=1",
 		"-drive", "if=none,id=nvmedisk,format=raw,file=" + m.path(nvmeDisk), "-device", "nvme-ns,drive=nvmedisk,bus=nvme",
-		"-device", "qemu-xhci,id=usb,bus=pcie.0,addr=0x12",
+		// With QEMU 7.2's xHCI, the machine's kernel hung in xhci_alloc_dev when it enumerated the stick again.
+		"-device", "piix3-usb-uhci,id=usb,bus=pcie.0,addr=0x12",
 		"-chardev", "null,id=stick", "-device", "usb-serial,bus=usb.0,chardev=stick,always-plugged=on,serial=ZIGBEE01",
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
+	"strings"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"libvirt.org/go/libvirtxml"
@@ -51,13 +52,14 @@ func wholeDisk(dev hypervisor.HostDevice, name string) libvirtxml.DomainDisk {
 	return disk
 }
 
-// usbAlias names a USB device in the domain. libvirt keeps aliases that start with "ua-".
-func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x", sha256.Sum256([]byte(id))) }
+// usbAlias is the start of a USB device's alias in the domain. The address's Connection follows it.
+// libvirt keeps aliases that start with "ua-".
+func usbAlias(id string) string { return fmt.Sprintf("ua-usb-%.8x-", sha256.Sum256([]byte(id))) }
 
 // usbHostdev names the device by its address, because libvirt cannot select a device by its serial number.
 func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 	return libvirtxml.DomainHostdev{
-		Alias: &libvirtxml.DomainAlias{Name: usbAlias(dev.ID)},
+		Alias: &libvirtxml.DomainAlias{Name: fmt.Sprint(usbAlias(dev.ID), dev.USB.Connection)},
 		SubsysUSB: &libvirtxml.DomainHostdevSubsysUSB{Source: &libvirtxml.DomainHostdevSubsysUSBSource{
 			Address: &libvirtxml.DomainAddressUSB{Bus: new(uint(dev.USB.Bus)), Device: new(uint(dev.USB.Device))},
 		}},
@@ -66,14 +68,15 @@ func usbHostdev(dev hypervisor.HostDevice) libvirtxml.DomainHostdev {
 
 // plugUSB connects or disconnects a USB device of a guest that started with it.
 func plugUSB(have []libvirtxml.DomainHostdev, dev hypervisor.HostDevice, want hypervisor.DeviceState) (plugCall, error) {
-	alias := usbAlias(dev.ID)
-	has := slices.ContainsFunc(have, func(h libvirtxml.DomainHostdev) bool { return h.Alias != nil && h.Alias.Name == alias })
-	switch {
+	at := slices.IndexFunc(have, func(h libvirtxml.DomainHostdev) bool {
+		return h.Alias != nil && strings.HasPrefix(h.Alias.Name, usbAlias(dev.ID))
+	})
+	switch has := at >= 0; {
 	case has == (want != hypervisor.Gone):
 		return nil, nil
 	case has:
 		return func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
-			return l.DomainDetachDeviceAlias(dom, alias, live)
+			return l.DomainDetachDeviceAlias(dom, have[at].Alias.Name, live)
 		}, nil
 	case dev.USB == (hypervisor.USBAddress{}):
 		return nil, errors.New("only USB devices can be plugged into a running guest")
@@ -97,11 +100,15 @@ type usbPart struct {
 // readUSB sets the address of each USB device that is plugged into the guest.
 func readUSB(parts []usbPart, held []hypervisor.HeldDevice) error {
 	for i := range held {
-		alias := usbAlias(held[i].ID)
-		if at := slices.IndexFunc(parts, func(p usbPart) bool { return p.Alias.Name == alias }); at >= 0 {
-			held[i].USB.Device = parts[at].Address.Device
-			if _, err := fmt.Sscan(parts[at].Address.Bus, &held[i].USB.Bus); err != nil {
-				return fmt.Errorf("the bus of the USB device %s: %w", held[i].ID, err)
+		for _, p := range parts {
+			connection, found := strings.CutPrefix(p.Alias.Name, usbAlias(held[i].ID))
+			if !found {
+				continue
+			}
+			usb := &held[i].USB
+			usb.Device = p.Address.Device
+			if _, err := fmt.Sscan(p.Address.Bus+" "+connection, &usb.Bus, &usb.Connection); err != nil {
+				return fmt.Errorf("the address of the USB device %s: %w", held[i].ID, err)
 			}
 		}
 	}

@@ -22,7 +22,7 @@ func specWithHostDevices() hypervisor.Spec {
 	spec.HostDevices = []hypervisor.HostDevice{
 		{ID: "0000:41:00.0", PCI: []string{"0000:41:00.0", "0000:41:00.1", "0000:42:0a.3"}, MMIOMiB: 65536 + 48},
 		{ID: "4b20d080-1b54-4048-85b3-a6a62d165c01", MDev: "4b20d080-1b54-4048-85b3-a6a62d165c01"},
-		{ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17}},
+		{ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}},
 		{ID: "/dev/disk/by-id/ata-A&B", Disk: "/dev/disk/by-id/ata-A&B", Serial: "WD-1", LogicalBlock: 512, PhysicalBlock: 4096},
 	}
 	return spec
@@ -93,7 +93,7 @@ func TestHostDevicesAreReadBack(t *testing.T) {
 	if err := readParts(text, &g); err != nil {
 		t.Fatal(err)
 	}
-	want := []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17}}, {ID: "1a86:7523"}}
+	want := []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}}, {ID: "1a86:7523"}}
 	if diff := cmp.Diff(want, g.HostDevices); diff != "" {
 		t.Errorf("the guest's devices (-want +got):\n%s", diff)
 	}
