@@ -252,9 +252,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if err := e.host(ctx, &o, want.GetEpoch()); err != nil {
 		return o, err
 	}
-	if err := e.observeUSB(want, &o); err != nil {
-		return o, err
-	}
+	e.observeUSB(want, &o)
 	nics, taps := map[string]NIC{}, e.TapName
 	if taps == nil {
 		taps = TapName

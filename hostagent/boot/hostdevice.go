@@ -121,10 +121,11 @@ func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
 	return &Failure{Code: "Server.InsufficientInstanceCapacity", Message: message + "; ask the operator to check `mica host device ls`"}
 }
 
-// observeUSB looks up where the USB devices of a running guest are connected.
-func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) error {
+// observeUSB looks up where the USB devices of a running guest are connected. A device that cannot be looked up is left
+// as it is, and does not keep the guest from being stopped.
+func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
 	if e.Devices == nil || o.Guest == nil || o.Guest.State != hypervisor.Running {
-		return nil
+		return
 	}
 	for _, d := range want.GetDevices() {
 		if d.GetKind() != hostdev.USB {
@@ -132,14 +133,14 @@ func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) error {
 		}
 		addresses, err := e.Devices.USBAddresses(d.GetId())
 		if err != nil {
-			return err
+			e.log().Warn("cannot look up a guest's USB device", "instance_id", want.GetInstanceId(), "device", d.GetId(), "err", err)
+			continue
 		}
 		if o.USB == nil {
 			o.USB = map[string][]hypervisor.USBAddress{}
 		}
 		o.USB[d.GetId()] = addresses
 	}
-	return nil
 }
 
 // followUSB gives a running guest its USB devices again after they were reset or reconnected. libvirt does not do that.

@@ -318,3 +318,24 @@ func TestAReconnectionWithTheSameNumberIsNoticed(t *testing.T) {
 		t.Errorf("the address was %v and is %v (error: %v)", before, after, err)
 	}
 }
+
+// A FIFO stands for an attribute whose read the kernel blocks.
+func TestAHungUSBDeviceHidesNoOtherDevice(t *testing.T) {
+	l := capturedHost(t, "-$USB/1-1/serial")
+	serial := l.path(directories.Replace("$USB/1-1/serial"))
+	if err := syscall.Mkfifo(serial, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = os.WriteFile(serial, nil, 0o600) }() // ends the read
+	lookup := make(chan error, 1)
+	go func() {
+		_, err := l.USBAddresses(stick)
+		lookup <- err
+	}()
+	if all := list(t, l); all[card].Report == nil || all[stick].Report != nil {
+		t.Errorf("got the card %v and the stick %v, want only the card", all[card].Report, all[stick].Report)
+	}
+	if <-lookup == nil {
+		t.Error("the stick is reported as disconnected, so its guest would lose it")
+	}
+}
