@@ -75,6 +75,7 @@
     <controller type="pci" index="7" model="pcie-root-port"></controller>
     <controller type="pci" index="8" model="pcie-root-port"></controller>
     <controller type="pci" index="9" model="pcie-root-port"></controller>
+    <controller type="pci" index="10" model="pcie-root-port"></controller>
     <interface type="ethernet">
       <mac address="02:11:22:33:44:55"></mac>
       <target dev="tap6789abcdef0" managed="no"></target>
@@ -93,31 +94,31 @@
       <source>
         <address bus="3" device="17"></address>
       </source>
-      <alias name="ua-usb-3b74920119fa48f4"></alias>
+      <alias name="ua-usb-3b74920119fa48f4-40213"></alias>
     </hostdev>
     <hostdev mode="subsystem" type="pci" managed="yes">
       <source>
         <address domain="0x0000" bus="0x41" slot="0x00" function="0x0"></address>
       </source>
-      <address type="pci" domain="0x0000" bus="0x07" slot="0x00" function="0x0" multifunction="on"></address>
+      <address type="pci" domain="0x0000" bus="0x08" slot="0x00" function="0x0" multifunction="on"></address>
     </hostdev>
     <hostdev mode="subsystem" type="pci" managed="yes">
       <source>
         <address domain="0x0000" bus="0x41" slot="0x00" function="0x1"></address>
       </source>
-      <address type="pci" domain="0x0000" bus="0x07" slot="0x00" function="0x1"></address>
+      <address type="pci" domain="0x0000" bus="0x08" slot="0x00" function="0x1"></address>
     </hostdev>
     <hostdev mode="subsystem" type="pci" managed="yes">
       <source>
         <address domain="0x0000" bus="0x42" slot="0x0a" function="0x3"></address>
       </source>
-      <address type="pci" domain="0x0000" bus="0x08" slot="0x00" function="0x0"></address>
+      <address type="pci" domain="0x0000" bus="0x09" slot="0x00" function="0x0"></address>
     </hostdev>
     <hostdev mode="subsystem" type="mdev" model="vfio-pci" display="off">
       <source>
         <address uuid="4b20d080-1b54-4048-85b3-a6a62d165c01"></address>
       </source>
-      <address type="pci" domain="0x0000" bus="0x09" slot="0x00" function="0x0"></address>
+      <address type="pci" domain="0x0000" bus="0x0a" slot="0x00" function="0x0"></address>
     </hostdev>
     <memballoon model="none"></memballoon>
     <rng model="virtio">
