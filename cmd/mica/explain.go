@@ -82,6 +82,7 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 	for _, b := range e.Boots {
 		printBoot(w, b)
 	}
+	printRebalanceMoves(w, e.Rebalanced)
 	printOnHost(w, e)
 }
 
@@ -116,6 +117,9 @@ func printBoot(w io.Writer, b *model.Boot) {
 		fmt.Fprintf(w, " (%s)", b.Cause)
 	}
 	fmt.Fprintf(w, "\n  placed      %s\n", b.Placement)
+	if m := b.Hardware.CPUModel; m.Name != "" {
+		fmt.Fprintf(w, "  CPU model   %s\n", cpuModelText(m))
+	}
 	if b.Reason.Message != "" {
 		fmt.Fprintf(w, "  reported    %s\n", b.Reason.Message)
 	}

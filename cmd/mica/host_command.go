@@ -28,7 +28,7 @@ func hostCommand() *cobra.Command {
 			Long: "Accept the zone, storage and size that a host reports, in place of the values that its join token set.\n" +
 				"`mica host list` shows the differences.",
 		}, changeHost("approve")),
-		deviceCommand(),
+		deviceCommand(), cpuModelCommand(),
 		drainCommand(), setHostCommand(), removeHostCommand(), followCommand(),
 	)
 	return c
@@ -68,6 +68,7 @@ func listHosts(cmd *cobra.Command, c *adminClient, _ []string) error {
 			fmt.Fprintf(cmd.OutOrStdout(), "%s %s: --dedicated-cpus: %s\n", h.ID, h.Name, h.CoresProblem)
 		}
 	}
+	warnOfCPUModels(cmd, c)
 	return listStrays(cmd, c)
 }
 
@@ -127,6 +128,7 @@ func showHost(cmd *cobra.Command, c *adminClient, args []string) error {
 	if h.Machine != "" {
 		fmt.Fprintf(w, "  new guests  use %s, which all hosts in the zone support\n", h.Machine)
 	}
+	showHostCPU(cmd, c, &h.Host)
 	if h.DedicatedHost != "" {
 		fmt.Fprintf(w, "  dedicated   %s of account %s\n", h.DedicatedHost, h.Owner)
 	} else if h.Owner != "" {

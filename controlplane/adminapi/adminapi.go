@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
+	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -345,7 +346,8 @@ type Explanation struct {
 	Record     *model.Instance
 	LoginUser  string `json:",omitempty"` // of the instance's image, if it is known
 	Reason     model.Reason
-	Boots      []*model.Boot // oldest first, each with its timeline
+	Boots      []*model.Boot   // oldest first, each with its timeline
+	Rebalanced []RebalanceMove `json:",omitempty"` // newest first
 	Interfaces []*model.Interface
 	Groups     []GroupView
 	Volume     *model.Volume
@@ -378,7 +380,7 @@ func (a *API) explain(r *http.Request) (any, error) {
 	record := *i
 	record.UserData = nil // may hold secrets, and is not needed to understand
 	out.Record = &record
-	out.Boots = bootsOf(v, i.ID)
+	out.Boots, out.Rebalanced = bootsOf(v, i.ID), moveViews(v, rebalance.MovesOf(v, i.ID, time.Now()))
 	for _, id := range i.Interfaces {
 		n := store.Interfaces.Get(v, id)
 		if n == nil {

@@ -26,6 +26,11 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/hosts/{id}/drain", answer(a.drain))
 	handle("POST /v1/hosts/{id}/start-drained", withBody(a.startDrained))
 	handle("DELETE /v1/hosts/{id}", answer(a.removeHost))
+	handle("GET "+PathCPUModels, answer(a.cpuModels))
+	handle("PUT "+PathCPUModels, withBody(a.setCPUModel))
+	handle("GET "+PathRebalancing, answer(a.rebalancing))
+	handle("PUT "+PathRebalancing, withBody(a.setRebalancing))
+	handle("GET "+PathRebalancePlan, answer(a.rebalancePlan))
 }
 
 // HostView is a host as `mica host list` shows it.

@@ -11,7 +11,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
+	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -81,6 +83,8 @@ func New(c Config) (*Server, error) {
 			Rarely: 3600, Timeout: time.Minute, Backoff: [2]time.Duration{time.Minute, time.Minute},
 		}),
 	}
+	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
+	loops.Services = append(append(loops.Services, cpumodel.Loop()), rebalancer.Loops()...)
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}
 	return s, nil

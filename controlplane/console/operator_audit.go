@@ -36,6 +36,8 @@ var operatorActions = map[string]string{
 	"POST lans":                   "CreateLAN",
 	"POST lans/*/change":          "ModifyLAN",
 	"POST lans/*/remove":          "DeleteLAN",
+	"PUT cpu-models":              "SetCPUModel",
+	"PUT rebalancing":             "SetRebalancing",
 	"POST quotas":                 "GrantQuota",
 	"PUT backups":                 "ScheduleBackups",
 	"POST accounts":               "CreateAccount",

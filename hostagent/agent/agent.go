@@ -149,6 +149,7 @@ type Agent struct {
 	watches   watches
 	fetches   fetches
 	status    hostStatus
+	load      loadHistory
 	builds    firmware.Host // where the host's firmware for guests is
 
 	unbootable unbootable
@@ -312,6 +313,8 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.templates.loop.Run(ctx) })
 	wg.Go(func() { a.dial(ctx) })
 	wg.Go(func() { a.measure(ctx) })
+	wg.Go(func() { a.watchProcessor(ctx) })
+	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
 	for e := range a.cfg.Hypervisor.Events(ctx) {

@@ -33,6 +33,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		err = a.openScreen(ctx, conn, k.OpenScreen)
 	case *agentpb.Command_Screenshot:
 		reply.Data, err = a.screenshot(ctx, k.Screenshot.InstanceId)
+	case *agentpb.Command_ReadLoad:
+		reply.Data, err = a.readLoad(k.ReadLoad)
 	case *agentpb.Command_Diagnose:
 		reply.Data, err = a.diagnose(ctx)
 	case *agentpb.Command_OpenTunnel:

@@ -211,6 +211,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
 	addTopology(hello, c.Topology)
+	hello.Features = append(hello.Features, "cpu-model", "load")
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
 	}

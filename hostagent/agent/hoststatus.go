@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -28,7 +29,8 @@ const (
 
 // hostStatus is what a look at the host goes by.
 type hostStatus struct {
-	wake chan struct{}
+	wake      chan struct{}
+	processor atomic.Pointer[agentpb.Processor] // written by watchProcessor
 
 	mu   sync.Mutex
 	away time.Time // since when the hypervisor is; zero: it is not
@@ -98,7 +100,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
 	s.Devices = a.hostDevices()
-	s.Lans = a.net.LANs()
+	s.Lans, s.Processor = a.net.LANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
@@ -159,6 +161,9 @@ func matters(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
+		return true
+	}
+	if !proto.Equal(old.Processor, now.Processor) {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }

@@ -23,6 +23,7 @@ func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
 	p := h.GetPeripherals()
 	spec.Peripherals = hypervisor.Peripherals{Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd()}
+	spec.CPUModel = hypervisor.CPUModel{Name: h.GetCpuModel().GetName(), Features: h.GetCpuModel().GetFeatures()}
 	return spec
 }
 
@@ -32,6 +33,9 @@ func HardwareKey(hv hypervisor.Hypervisor, accel hypervisor.Accel, h *agentpb.Ha
 	spec := WithHardware(hypervisor.Spec{}, h)
 	if c, ok := hv.(hypervisor.Configured); ok {
 		spec.Host = c.Host()
+	}
+	if m := spec.CPUModel; m.Name != "" {
+		spec.Host.CPU = m.Name + " " + strings.Join(m.Features, " ")
 	}
 	return fmt.Sprintf("accel=%s cpu=%q cores=%d threads=%d nested=%t iothreads=%d\n",
 		accel, spec.Host.CPU, h.GetCores(), spec.Threads, spec.Nests(), spec.IOThreads)

@@ -305,7 +305,14 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 		if c.Disk, err = simdisk.OpenHost(c.DataDir); err != nil {
 			return nil, err
 		}
-		h, err := sim.New(sim.Options{Disk: c.Disk})
+		options := sim.Options{Disk: c.Disk}
+		if models := cfg.SimCPUModels; len(models) > 0 && c.Arch != "arm64" {
+			c.CPU = models[n/len(zones)%len(models)] // the hosts of a zone take turns
+			if options.Processor, err = sim.ProcessorNamed(c.CPU); err != nil {
+				return nil, fmt.Errorf("sim-cpu-models: %w", err)
+			}
+		}
+		h, err := sim.New(options)
 		if err != nil {
 			return nil, err
 		}

@@ -110,11 +110,12 @@ type Config struct {
 	HostLease     time.Duration `flag:"host-lease"`
 	ClockOffset   time.Duration `flag:"clock-offset"`
 
-	SimHosts   int    `flag:"sim-hosts"`
-	SimARM     int    `flag:"sim-arm64-hosts"`
-	SimVCPUs   int    `flag:"sim-vcpus"`
-	SimDevices int    `flag:"sim-devices"`
-	SimMemory  string `flag:"sim-memory"`
+	SimHosts     int      `flag:"sim-hosts"`
+	SimARM       int      `flag:"sim-arm64-hosts"`
+	SimCPUModels []string `flag:"sim-cpu-models"`
+	SimVCPUs     int      `flag:"sim-vcpus"`
+	SimDevices   int      `flag:"sim-devices"`
+	SimMemory    string   `flag:"sim-memory"`
 
 	ClusterListen    string        `flag:"cluster-listen"`
 	ClusterAdvertise string        `flag:"cluster-advertise"`

@@ -201,6 +201,8 @@ func hostFlags(f *pflag.FlagSet) {
 	f.Bool("volumes-at-once", true, "make a volume created from a snapshot usable while its data is still loading; "+
 		"if false, the host first downloads the whole snapshot")
 	f.Int("sim-hosts", 1, "`number` of simulated hosts, spread across the zones (with --hypervisor sim)")
+	f.StringSlice("sim-cpu-models", nil, "`processors` that the simulated hosts of a zone have in turn: "+
+		"qemu64, Nehalem, Haswell, Skylake-Server or Icelake-Server")
 	f.Int("sim-arm64-hosts", 0, "`number` of the simulated hosts that are arm64, counted from the last")
 	f.Int("sim-vcpus", 64, "`number` of CPUs of each simulated host")
 	f.Int("sim-devices", 0, "`number` of GPUs, of USB sticks and of disks that each simulated host has")

@@ -17,6 +17,7 @@ func toHardware(h model.Hardware) *agentpb.Hardware {
 	return &agentpb.Hardware{
 		Cores: int32(h.Cores), Threads: int32(h.Threads), Nested: nesting[h.Nested],
 		NetQueues: int32(h.NetQueues), IoThreads: int32(h.IOThreads), Peripherals: toPeripherals(h.Peripherals),
+		CpuModel: toCPUModel(h.CPUModel),
 	}
 }
 
@@ -24,6 +25,7 @@ func fromHardware(h *agentpb.Hardware) model.Hardware {
 	out := model.Hardware{
 		Cores: int(h.GetCores()), Threads: int(h.GetThreads()), NetQueues: int(h.GetNetQueues()), IOThreads: int(h.GetIoThreads()),
 		Peripherals: fromPeripherals(h.GetPeripherals()),
+		CPUModel:    fromCPUModel(h.GetCpuModel()),
 	}
 	for name, value := range nesting {
 		if value == h.GetNested() {

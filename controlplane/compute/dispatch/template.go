@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -24,6 +25,7 @@ func (a *assigner) templates(h *model.Host) {
 		if a.r.Knows(6) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that continue from it
 			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
 			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
+			t.Guest.Hardware.CpuModel = toCPUModel(lifecycle.CPUModelOn(h, ""))
 		}
 		if t.Guest.Hardware != nil && a.r.Knows(10) && slices.Contains(h.Features, model.FeaturePeripherals) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())

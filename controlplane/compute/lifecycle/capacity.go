@@ -80,6 +80,9 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 func (s *hosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	out := toHost(h, u)
 	out.Trust = trustIn(s.r, h)
+	if h.HasCPUModels() {
+		out.Processor = &h.Processor
+	}
 	return out
 }
 

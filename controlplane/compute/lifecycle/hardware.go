@@ -9,14 +9,18 @@ import (
 )
 
 // hardwareOn returns the virtual hardware of an instance's next boot on a host, which may be nil.
-func hardwareOn(i *model.Instance, h *model.Host) model.Hardware {
+func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware {
 	switch {
 	case i.HasSavedGuest():
 		return i.Saved.Hardware
 	case h == nil || !slices.Contains(h.Features, model.FeatureHardware):
 		return model.Hardware{}
 	}
-	return WithPeripherals(i.CPU.Hardware(), i, h)
+	hardware := WithPeripherals(i.CPU.Hardware(), i, h)
+	if !needsOwnProcessor(i, memoryMiB) {
+		hardware.CPUModel = CPUModelOn(h, i.CPU.Nested)
+	}
+	return hardware
 }
 
 // savedGuest describes the machine that a boot runs on. It is zero if b is nil.
@@ -39,6 +43,9 @@ func ProcessorToWake(r store.Reader, i *model.Instance) scheduler.Processor {
 	saved := i.Saved
 	if saved == (model.SavedGuest{}) { // hibernated before schema 6: assume that its host is unchanged
 		saved = savedGuest(r, store.Boots.Get(r, i.Memory))
+	}
+	if m := saved.Hardware.CPUModel; m.Name != "" {
+		return scheduler.Processor{Accel: saved.Accel, Common: m}
 	}
 	return scheduler.Processor{Accel: saved.Accel, Model: saved.CPU}
 }

@@ -17,6 +17,7 @@ type HostReport struct {
 	Unready                     string
 	Machines                    []string
 	CPU                         string
+	Processor                   model.Processor // zero: not known now
 	Firmware                    []string
 	Repository, RepositoryPlace string
 	LANs                        []LANReport
@@ -35,6 +36,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
+	if r.Processor.Features != "" && tx.Knows(10) {
+		next.Processor = r.Processor
+	}
 	if len(r.Machines) > 0 {
 		next.Machines = r.Machines
 	}

@@ -111,7 +111,7 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: assignment.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
 		Group: i.Placement.GroupID, Partition: assignment.Partition, Reservation: assignment.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
-		Hardware: hardwareOn(i, h),
+		Hardware: hardwareOn(i, h, size.MemoryMiB),
 	}
 }
 

@@ -171,8 +171,8 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 		return "it runs an older release, which cannot provide the guest's CPU topology, network queues and I/O threads"
 	case b.Hardware.Peripherals != (model.Peripherals{}) && !slices.Contains(h.Features, model.FeaturePeripherals):
 		return "it runs an older release, which cannot provide the guest's USB tablet, CD drives or compatible hardware"
-	case was.CPU != "" && h.CPU != "" && was.CPU != h.CPU:
-		return fmt.Sprintf("its processor is %s, but the guest was started on %s", h.CPU, was.CPU)
+	case unfitCPU(b, was, h) != "":
+		return unfitCPU(b, was, h)
 	}
 	return ""
 }

@@ -123,5 +123,5 @@ func toVCPUs(t *InstanceType) *gen.VCpuInfo {
 func noProcessor(i *model.Instance, p scheduler.Processor) error {
 	return apierr.New("IncorrectInstanceState", "The instance '%s' cannot resume: it was hibernated on the processor '%s', "+
 		"and the available hosts with its volumes have a different one. Start it when a host with that processor is available, "+
-		"or discard its memory by calling StopInstances with Force.", i.ID, cmp.Or(p.Model, p.Accel))
+		"or discard its memory by calling StopInstances with Force.", i.ID, cmp.Or(p.Common.Name, p.Model, p.Accel))
 }

@@ -61,6 +61,12 @@ type Processor struct {
 	NestedByDefault bool
 }
 
+// HasCPUModels reports whether the host can give guests a CPU model. A host that returns to an older release keeps its
+// Processor, and loses the feature.
+func (h *Host) HasCPUModels() bool {
+	return h.Processor.Features != "" && slices.Contains(h.Features, FeatureCPUModel)
+}
+
 // CPUModel is a virtual CPU that is the same on every host that can run it. The zero value stands for the host's own
 // processor.
 type CPUModel struct {

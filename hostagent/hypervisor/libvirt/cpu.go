@@ -5,14 +5,17 @@ import (
 	"libvirt.org/go/libvirtxml"
 )
 
-// cpu gives a guest the host's own processor under KVM, and every feature of the emulator under TCG.
+// cpu gives a guest its CPU model. Without one, it gets the host's own processor under KVM, and every feature
+// of the emulator under TCG.
 func cpu(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	if spec.ARM64() {
 		d.CPU = arm64CPU(spec)
 		return
 	}
 	d.CPU = &libvirtxml.DomainCPU{Mode: "maximum"}
-	if spec.Accel == hypervisor.KVM {
+	if spec.CPUModel.Name != "" {
+		d.CPU = namedCPU(spec)
+	} else if spec.Accel == hypervisor.KVM {
 		d.CPU = &libvirtxml.DomainCPU{Mode: "host-passthrough", Check: "none", Migratable: "on"}
 	} else {
 		// Without svm, QEMU's extended CPUID leaves end at 0x80000001. glibc 2.36 then finds no cache sizes, and its memcpy

@@ -109,6 +109,9 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 func (m *sending) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
 	var offer hypervisor.Offer
 	err := m.s.within(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil { // libvirt still enforces a CPU model when the guest arrives
+			m.d.opt.Log.Warn("cannot describe a guest's processor to the destination host", "domain", m.dom.Name, "err", err)
+		}
 		offer.Cookie, offer.Definition, err = l.DomainMigrateBegin3Params(m.dom, routeParams(route), uint32(m.flags))
 		return err
 	})
@@ -195,6 +198,9 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 		return nil, fail(err)
 	default:
 		return nil, fail(fmt.Errorf("%w (%d)", hypervisor.ErrEpoch, g.Epoch))
+	}
+	if err := d.compareCPU(ctx, spec, offer.CPU); err != nil {
+		return nil, fail(err)
 	}
 	xml, err := rehome(d.opt.Prefix, offer.Definition, d.onThisHost(ctx, spec))
 	if err != nil {

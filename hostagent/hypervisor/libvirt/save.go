@@ -63,7 +63,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		if err := quiesce(l, dom); err != nil {
 			return err
 		}
-		if definition, err = l.DomainGetXMLDesc(dom, golibvirt.DomainXMLMigratable); err != nil {
+		if definition, err = d.savedDefinition(l, dom); err != nil {
 			return err
 		}
 		q := qmp{l, dom}
@@ -81,7 +81,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 		return err
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	_, err = io.Copy(to, io.MultiReader(strings.NewReader(withCPU(definition, d.opt.Host.CPU)+"\x00"), conn))
+	_, err = io.Copy(to, io.MultiReader(strings.NewReader(definition+"\x00"), conn))
 	_ = conn.Close()
 	return errors.Join(err, d.migrated(ctx, instance, dom)) // after an error too: until then QEMU cannot be resumed
 }
@@ -155,6 +155,9 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 	err = d.tuned(ctx, d.onThisHost(ctx, spec), func(spec hypervisor.Spec) error {
 		def, lacking, err := restored(d.opt.Prefix, string(saved[:len(saved)-1]), spec)
 		if err != nil {
+			return fail(err)
+		}
+		if err := d.compareSavedCPU(ctx, spec, def); err != nil {
 			return fail(err)
 		}
 		later = lacking

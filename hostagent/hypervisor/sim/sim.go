@@ -29,6 +29,8 @@ type Options struct {
 	Disk *simdisk.Disk
 	// BootText is said on the console when a guest is resumed; empty for a default.
 	BootText string
+	// Processor is what the host reports of its CPU models: see ProcessorNamed.
+	Processor hypervisor.Processor
 	// Now is the clock of reboots; nil for time.Now.
 	Now func() time.Time
 }

@@ -146,7 +146,7 @@ export const words = {
       "/account": ["View event history", "audit log cloudtrail events"],
       "/account/quotas": ["View quotas", "limits"],
       "/account/sessions": ["Sign out other sessions", "browser"],
-      "/hosts": ["Add, check or drain a host", "join token doctor cordon raft log servers"],
+      "/hosts": ["Add, check or drain a host", "join token doctor cordon raft log servers cpu model rebalancing overloaded"],
       "/backups": ["Back up or restore the cloud", "backups schedule verify"],
       "/accounts": ["Create accounts or change quotas", "students class limits"],
     },

@@ -60,6 +60,8 @@ export interface Host {
   readonly FreeMiB: number;
   readonly Guests: number;
   readonly Program?: string;
+  /** Models are separated by spaces. */
+  readonly Processor?: { readonly Models: string };
   readonly NUMA?: readonly NUMANode[];
   readonly CoresProblem?: string;
 }

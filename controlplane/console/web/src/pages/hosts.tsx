@@ -14,9 +14,11 @@ import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
 import { Inventory } from "./devices.tsx";
 import { coreWords, hostWords } from "../words/hosts.ts";
+import { CPUModels } from "./cpu-models.tsx";
 import { DedicatedCores } from "./host-cores.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
 import { FoldedLog } from "./log.tsx";
+import { Rebalancing } from "./rebalancing.tsx";
 import { Servers } from "./servers.tsx";
 
 const w = words.hosts;
@@ -36,6 +38,7 @@ export function Hosts(): VNode {
       {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />
       {graphed !== undefined && <HostGraphs host={graphed} all={c.hosts} />}
+      {c.hosts.length > 1 && <><CPUModels /><Rebalancing /></>}
       {cluster !== "alone" && <Servers of={cluster} />}
       <FoldedLog />
     </Frame>

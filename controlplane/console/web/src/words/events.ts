@@ -45,6 +45,8 @@ const phrases: Readonly<Record<string, readonly [verb: string, object?: string]>
   DrainHost: ["started to drain", "a host"],
   StartDrainedInstances: ["asked to start the instances drained from", "a host"],
   MigrateInstance: ["started to migrate", "an instance"],
+  SetCPUModel: ["set the CPU model of a zone"],
+  SetRebalancing: ["changed the settings of rebalancing"],
   CreateAccount: ["created the account", ""],
   SetQuotas: ["changed the quotas of", "an account"],
   ScheduleBackups: ["scheduled backups"],

@@ -1,0 +1,38 @@
+package dispatch
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func toCPUModel(m model.CPUModel) *agentpb.CPUModel {
+	if m.Name == "" {
+		return nil
+	}
+	return &agentpb.CPUModel{Vendor: m.Vendor, Name: m.Name, Features: m.Features.List()}
+}
+
+func fromCPUModel(m *agentpb.CPUModel) model.CPUModel {
+	return model.CPUModel{Vendor: string(cpuNames(m.GetVendor())), Name: string(cpuNames(m.GetName())), Features: cpuNames(m.GetFeatures()...)}
+}
+
+func fromProcessor(p *agentpb.Processor) model.Processor {
+	return model.Processor{
+		Vendor: string(cpuNames(p.GetVendor())), Models: cpuNames(p.GetModels()...), Features: cpuNames(p.GetFeatures()...),
+		NestedFeatures: cpuNames(p.GetNestedFeatures()...), NestedByDefault: p.GetNestedByDefault(),
+	}
+}
+
+var cpuName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,64}$`)
+
+// maxCPUNames is far more than the models or features that libvirt knows.
+const maxCPUNames = 1024
+
+// cpuNames drops the names that libvirt cannot have sent, because they reach other hosts and the operator's terminal.
+func cpuNames(names ...string) model.Words {
+	names = slices.Clone(names[:min(len(names), maxCPUNames)])
+	return model.WordsOf(slices.DeleteFunc(names, func(name string) bool { return !cpuName.MatchString(name) }))
+}

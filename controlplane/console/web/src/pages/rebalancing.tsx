@@ -1,0 +1,136 @@
+/** The settings and the moves of rebalancing, on the Hosts page. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { done, json } from "../data/api.ts";
+import { fleetLink } from "../data/fleet.ts";
+import { Link, When } from "../parts/cells.tsx";
+import { openForm, type Form } from "../parts/form.ts";
+import { Condition, Mark } from "../parts/mark.tsx";
+import { Command, Dialog, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { useResource } from "../parts/use-resource.ts";
+import { words } from "../words.ts";
+import { rebalanceWords as w } from "../words/migration.ts";
+
+interface Route { readonly Instance: string; readonly FromName: string; readonly ToName: string; readonly Why: string }
+
+interface Move extends Route {
+  readonly ID: string;
+  readonly InstanceName: string;
+  readonly Started: string;
+  readonly State: "moving" | "moved" | "failed";
+  readonly Failure: string;
+}
+
+interface State {
+  readonly Enabled: boolean;
+  readonly CPUPercent: number;
+  readonly MemoryPercent: number;
+  readonly PeriodSeconds: number;
+  readonly MaxMoves: number;
+  readonly Moves: readonly Move[];
+}
+
+interface Verdict {
+  readonly ID: string;
+  readonly Name: string;
+  readonly Measured: boolean;
+  readonly CPU: number;
+  readonly Memory: number;
+  readonly Overloaded: boolean;
+  readonly Text: string;
+  readonly Guests?: readonly string[];
+}
+
+const shownMoves = 20;
+
+const settingsForm = (now: State, changed: () => void): Form => ({
+  action: w.save(now.Enabled),
+  text: w.optOut,
+  fields: [
+    { kind: "number", name: "cpu", label: w.cpu, min: 20, max: 99, initial: now.CPUPercent },
+    { kind: "number", name: "memory", label: w.memory, min: 20, max: 99, initial: now.MemoryPercent },
+    { kind: "number", name: "period", label: w.period, help: w.periodHelp, min: 0.5, max: 60, step: "any", initial: now.PeriodSeconds / 60 },
+    { kind: "number", name: "moves", label: w.maxMoves, min: 1, max: 8, initial: now.MaxMoves },
+  ],
+  run: async (v) => {
+    const cpu = v.number("cpu"), memory = v.number("memory"), seconds = Math.round(v.number("period") * 60), moves = v.number("moves");
+    await json("operator/rebalancing", "PUT", { enabled: true, cpu_percent: cpu, memory_percent: memory, period_seconds: seconds, max_moves: moves });
+    done({ command: `mica rebalance on --cpu ${cpu} --memory ${memory} --period ${seconds}s --max-moves ${moves}` });
+    changed();
+  },
+});
+
+function DryRun({ close }: { close: () => void }): VNode {
+  const [plan, failure] = useResource(() => json<{ Moves: readonly Route[]; Hosts: readonly Verdict[] }>("operator/rebalancing/plan"));
+  return (
+    <Dialog label={w.dryRun} onClose={close}>
+      <div class="again findings">
+        <h2>{w.dryRun}</h2><Wrong of={failure} />
+        {failure === null && <p role="status">{plan === undefined ? w.reading : plan?.Moves.length === 0 ? w.nothing : ""}</p>}
+        {plan?.Moves.map((m) => (
+          <div key={m.Instance} class="event"><Mark is="moving" /><div><p><b>{w.wouldMove(m.Instance, m.FromName, m.ToName)}</b></p><p class="why">{m.Why}</p></div></div>
+        ))}
+        {plan?.Hosts.map((h) => (
+          <div key={h.ID} class="event">
+            <Mark is={h.Overloaded ? "warn" : h.Measured ? "running" : "stopped"} />
+            <div><p><b>{h.Name}</b>: {h.Measured && `${w.load(h.CPU, h.Memory)}; `}{h.Text}</p>{h.Guests?.map((g) => <p key={g} class="why">{g}</p>)}</div>
+          </div>
+        ))}
+        <Command text="mica rebalance plan" />
+        <button class="btn" onClick={close}>{words.close}</button>
+      </div>
+    </Dialog>
+  );
+}
+
+const Moves = ({ all }: { all: readonly Move[] }): VNode => (
+  <>
+    <table class="table moves">
+      <thead><tr><th class="p2">{w.columns.started}</th><th>{w.columns.instance}</th><th>{w.columns.move}</th></tr></thead>
+      <tbody>{all.slice(0, shownMoves).map((m) => (
+        <tr key={m.ID}>
+          <td class="p2"><When at={new Date(m.Started)} /></td>
+          <td><Link to={fleetLink({ find: m.Instance })} name={m.InstanceName || m.Instance} /></td>
+          <td class="tall">
+            <Condition is={m.State === "moved" ? "running" : m.State}>{m.State}</Condition> {w.route(m.FromName, m.ToName)}
+            <p class="why">{m.Why}</p>
+            {m.Failure !== "" && <p class="why">{m.Failure}</p>}
+          </td>
+        </tr>
+      ))}</tbody>
+    </table>
+    {all.length > shownMoves && <p class="quiet">{w.older(all.length - shownMoves)}</p>}
+  </>
+);
+
+/** A change of the key loads the section again. */
+export function Rebalancing(): VNode {
+  const [round, setRound] = useState(0);
+  return <Section key={round} changed={() => setRound((n) => n + 1)} />;
+}
+
+function Section({ changed }: { changed: () => void }): VNode | null {
+  const [state, failure] = useResource(() => json<State>("operator/rebalancing"), true);
+  const [busy, wrong, run] = useWork();
+  const [planning, plan] = useState(false);
+  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><Wrong of={failure} /></Part>;
+  const turnOff = async (): Promise<void> => {
+    await json("operator/rebalancing", "PUT", { enabled: false });
+    done({ command: "mica rebalance off" });
+    changed();
+  };
+  return (
+    <Part title={w.title} more={
+      <span class="push row wrap">
+        <button class="btn small" onClick={() => plan(true)}>{w.dryRun}</button>
+        <button class="btn small" onClick={() => openForm(settingsForm(state, changed))}>{state.Enabled ? w.settings : w.turnOn}…</button>
+        {state.Enabled && <button class="btn small" disabled={busy} onClick={() => run(turnOff)}>{w.turnOff}</button>}
+      </span>
+    }>
+      <Wrong of={wrong ?? failure} />
+      <p class="quiet">{w.state(state.Enabled, state.CPUPercent, state.MemoryPercent, state.PeriodSeconds)} {state.Enabled && state.Moves.length === 0 && w.noMoves}</p>
+      {state.Moves.length > 0 && <Moves all={state.Moves} />}
+      {planning && <DryRun close={() => plan(false)} />}
+    </Part>
+  );
+}

@@ -1,0 +1,43 @@
+package agent
+
+import (
+	"context"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// watchProcessor reads the CPU models that the hypervisor can run, until ctx ends. They change with the hypervisor's
+// packages, the kernel and the microcode. The reading takes many calls, so it must not delay the rest of the host's status.
+func (a *Agent) watchProcessor(ctx context.Context) {
+	h, ok := a.cfg.Hypervisor.(hypervisor.CPUModeler)
+	if !ok {
+		return
+	}
+	var host hypervisor.Host
+	if c, ok := a.cfg.Hypervisor.(hypervisor.Configured); ok {
+		host = c.Host()
+	}
+	for retry := lookEvery; ; {
+		p, err := h.Processor(ctx, a.cfg.Accel)
+		pause := machinesEvery
+		switch {
+		case ctx.Err() != nil, err == nil && len(p.Features) == 0: // the architecture has no CPU models
+			return
+		case err != nil:
+			a.cfg.Log.Warn("cannot report this host's CPU models; will retry", "host_id", a.cfg.HostID, "err", err)
+			pause, retry = retry, min(2*retry, machinesEvery)
+		default:
+			a.status.processor.Store(&agentpb.Processor{
+				Vendor: p.Vendor, Models: p.Models, Features: p.Features, NestedFeatures: p.NestedFeatures, NestedByDefault: host.Nested,
+			})
+			a.status.hint()
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}

@@ -1,0 +1,174 @@
+package agent
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	sampleEvery = 10 * time.Second
+	maxSamples  = 361 // an hour, the longest period of rebalancing
+	// guestAverage is the time constant of the moving averages of guests.
+	guestAverage = 2 * time.Minute
+)
+
+// loadHistory is the host's recent load. The host keeps it, and not the servers, so that it costs no entries in their log
+// and a new leader knows all of it.
+type loadHistory struct {
+	mu      sync.Mutex
+	last    hypervisor.LoadCounters
+	at      time.Time    // of last; zero before the first reading
+	samples []loadSample // oldest first
+	guests  map[string]guestLoad
+	err     error // of the last reading
+}
+
+type loadSample struct {
+	length      time.Duration
+	cpu, memory float32 // percent
+}
+
+// guestLoad is in processors.
+type guestLoad struct{ busy, waiting float64 }
+
+// add records a reading. An error discards the history, because samples must not have gaps.
+func (h *loadHistory) add(c hypervisor.LoadCounters, err error, now time.Time) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	last, length, first := h.last, now.Sub(h.at), h.at.IsZero()
+	if h.last, h.at, h.err = c, now, err; err != nil {
+		h.at, h.samples, h.guests = time.Time{}, nil, nil
+		return
+	}
+	busy, idle := max(c.Busy-last.Busy, 0), max(c.Idle-last.Idle, 0) // iowait can decrease
+	if first || length <= 0 || busy+idle == 0 {
+		return
+	}
+	if len(h.samples) == maxSamples {
+		h.samples = slices.Delete(h.samples, 0, 1)
+	}
+	h.samples = append(h.samples, loadSample{
+		length: length, cpu: float32(percent(float64(busy) / float64(busy+idle))),
+		memory: float32(percent(1 - float64(c.AvailableKiB)/float64(c.MemoryKiB))),
+	})
+	weight := 1 - math.Exp(-float64(length)/float64(guestAverage))
+	guests := make(map[string]guestLoad, len(c.Guests))
+	for id, g := range c.Guests {
+		was, known := last.Guests[id]
+		if !known || g.Busy < was.Busy { // a new process
+			continue
+		}
+		load := guestLoad{float64(g.Busy-was.Busy) / float64(length), float64(max(g.Waiting-was.Waiting, 0)) / float64(length)}
+		if old, ok := h.guests[id]; ok {
+			load = guestLoad{old.busy + weight*(load.busy-old.busy), old.waiting + weight*(load.waiting-old.waiting)}
+		}
+		guests[id] = load
+	}
+	h.guests = guests
+}
+
+// report returns the fewest recent samples that cover a period, or all samples if they cover less.
+func (h *loadHistory) report(period time.Duration) (*agentpb.HostLoad, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.err != nil {
+		return nil, fmt.Errorf("cannot measure the host's load: %w", h.err)
+	}
+	out := &agentpb.HostLoad{Cpus: int32(h.last.CPUs), MemoryMib: h.last.MemoryKiB >> 10}
+	from := len(h.samples)
+	for covered := time.Duration(0); from > 0 && covered < period; covered += h.samples[from].length {
+		from--
+	}
+	for _, s := range h.samples[from:] {
+		out.Samples = append(out.Samples, &agentpb.HostLoad_Sample{
+			LengthMs: (s.length + time.Millisecond - 1).Milliseconds(), CpuPercent: float64(s.cpu), MemoryPercent: float64(s.memory),
+		})
+	}
+	for _, id := range slices.Sorted(maps.Keys(h.guests)) {
+		out.Guests = append(out.Guests, &agentpb.HostLoad_Guest{
+			InstanceId: id, Cpus: h.guests[id].busy, WaitingCpus: h.guests[id].waiting, MemoryMib: h.last.Guests[id].ResidentKiB >> 10,
+		})
+	}
+	return out, nil
+}
+
+// sampleLoad measures the host until ctx ends.
+func (a *Agent) sampleLoad(ctx context.Context) {
+	gauge, ok := a.cfg.Hypervisor.(hypervisor.Gauge)
+	if !ok && a.cfg.Kernel == nil {
+		gauge = &simulatedGauge{a: a, at: time.Now()}
+	} else if !ok {
+		a.load.add(hypervisor.LoadCounters{}, errors.ErrUnsupported, time.Now())
+		return
+	}
+	tick := time.NewTicker(sampleEvery)
+	defer tick.Stop()
+	for {
+		counters, err := gauge.ReadLoad()
+		a.load.add(counters, err, time.Now())
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		}
+	}
+}
+
+func (a *Agent) readLoad(c *agentpb.ReadLoad) ([]byte, error) {
+	load, err := a.load.report(time.Duration(c.PeriodMs) * time.Millisecond)
+	if err != nil {
+		return nil, err
+	}
+	return proto.Marshal(load)
+}
+
+// simulatedLoad begins the user data of a simulated guest that is busy: "#mica-sim-load cpu=90 memory=50" uses 90% of its
+// vCPUs and 50% of its memory. Other simulated guests use nothing.
+const simulatedLoad = "#mica-sim-load"
+
+// simulatedGauge is the load of a simulated host: the sum of its running guests.
+type simulatedGauge struct {
+	a    *Agent
+	at   time.Time
+	last hypervisor.LoadCounters
+}
+
+// ReadLoad implements hypervisor.Gauge.
+func (s *simulatedGauge) ReadLoad() (hypervisor.LoadCounters, error) {
+	var boots []*agentpb.Boot
+	s.a.set.Each("boot/", func(i *agentpb.Item) {
+		if bytes.HasPrefix(i.GetBoot().GetMetadata().GetUserData(), []byte(simulatedLoad)) {
+			boots = append(boots, i.GetBoot())
+		}
+	})
+	cfg, length, busy := &s.a.cfg, time.Since(s.at), time.Duration(0)
+	out := hypervisor.LoadCounters{CPUs: cfg.VCPUs, MemoryKiB: max(cfg.MemoryMiB<<10, 1), Guests: map[string]hypervisor.GuestCounters{}}
+	out.AvailableKiB = out.MemoryKiB
+	for _, b := range boots {
+		if s.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
+			continue
+		}
+		var cpu, memory int64
+		_, _ = fmt.Sscanf(string(b.Metadata.UserData), simulatedLoad+" cpu=%d memory=%d", &cpu, &memory) // a missing value is 0
+		used, resident := length*time.Duration(b.Vcpus)*time.Duration(min(max(cpu, 0), 100))/100, b.MemoryMib<<10*min(max(memory, 0), 100)/100
+		out.Guests[b.InstanceId] = hypervisor.GuestCounters{Busy: s.last.Guests[b.InstanceId].Busy + used, ResidentKiB: resident}
+		busy, out.AvailableKiB = busy+used, max(out.AvailableKiB-resident, 0)
+	}
+	all := length * time.Duration(cfg.VCPUs)
+	out.Busy, out.Idle = s.last.Busy+min(busy, all), s.last.Idle+max(all-busy, 0)
+	s.last, s.at = out, s.at.Add(length)
+	return out, nil
+}

@@ -1,0 +1,285 @@
+package libvirt
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/cpuarch"
+)
+
+var _ hypervisor.CPUModeler = (*Driver)(nil)
+
+// topologyFeatures follow from a guest's cores and threads, so they are not part of a CPU model or of a comparison.
+var topologyFeatures = []string{"topoext", "ht", "cmp_legacy"}
+
+// namedCPU is the processor of a guest with a CPU model.
+//
+// The check is "none" because libvirt's partial check uses its own definitions of the models, which have features that
+// QEMU's lack, such as EPYC's monitor. When the guest has started, libvirt records what it really got, and enforces
+// exactly that after a migration.
+func namedCPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
+	c := customCPU(spec.CPUModel.Name)
+	c.Check = "none"
+	for _, name := range spec.CPUModel.Features {
+		if !slices.Contains(topologyFeatures, name) && (spec.Nests() || !hypervisor.IsNestedFeature(name)) {
+			c.Features = append(c.Features, libvirtxml.DomainCPUFeature{Policy: "require", Name: name})
+		}
+	}
+	return c
+}
+
+func customCPU(model string) *libvirtxml.DomainCPU {
+	return &libvirtxml.DomainCPU{Mode: "custom", Match: "exact", Model: &libvirtxml.DomainCPUModel{Fallback: "forbid", Value: model}}
+}
+
+func isNamed(c *libvirtxml.DomainCPU) bool { return c != nil && c.Mode == "custom" && c.Model != nil }
+
+// required returns the sorted names of the features that a CPU requires.
+func required(c *libvirtxml.DomainCPU) (names []string) {
+	for _, f := range c.Features {
+		if f.Policy == "require" && !slices.Contains(topologyFeatures, f.Name) {
+			names = append(names, f.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// cpuQuery asks libvirt about the x86-64 processors that one QEMU can provide.
+type cpuQuery struct {
+	l                                 *golibvirt.Libvirt
+	emulator, arch, machine, virtType golibvirt.OptString
+}
+
+func (d *Driver) cpuQuery(l *golibvirt.Libvirt, virtType string) cpuQuery {
+	q := cpuQuery{l: l, arch: []string{cpuarch.X86.QEMU()}, machine: []string{cpuarch.X86.Machine()}, virtType: []string{virtType}}
+	if d.opt.Host.Emulator != "" {
+		q.emulator = []string{d.opt.Host.Emulator}
+	}
+	return q
+}
+
+// capabilities returns the host's own processor and the named models that the host can run.
+func (q cpuQuery) capabilities() (*libvirtxml.DomainCPU, []libvirtxml.DomainCapsCPUModel, error) {
+	text, err := q.l.ConnectGetDomainCapabilities(q.emulator, q.arch, q.machine, q.virtType, 0)
+	if err != nil {
+		return nil, nil, err
+	}
+	return cpuCapabilities(text)
+}
+
+func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel, err error) {
+	caps := libvirtxml.DomainCaps{CPU: &libvirtxml.DomainCapsCPU{}}
+	if err := caps.Unmarshal(text); err != nil {
+		return nil, nil, err
+	}
+	for _, mode := range caps.CPU.Modes {
+		switch {
+		case mode.Name == "custom":
+			usable = slices.DeleteFunc(mode.Models, func(m libvirtxml.DomainCapsCPUModel) bool { return m.Usable != "yes" })
+		case mode.Name == "host-model" && len(mode.Models) == 1:
+			own = customCPU(mode.Models[0].Name)
+			own.Vendor = mode.Vendor
+			for _, f := range mode.Features {
+				own.Features = append(own.Features, libvirtxml.DomainCPUFeature{Policy: f.Policy, Name: f.Name})
+			}
+		}
+	}
+	if own == nil {
+		return nil, nil, errors.New("libvirt's domain capabilities do not describe the host's processor")
+	}
+	return own, usable, nil
+}
+
+// expand returns a CPU that lists all of its features, except those that block migration.
+func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error) {
+	text, err := c.Marshal()
+	if err != nil {
+		return nil, err
+	}
+	const flags = golibvirt.ConnectBaselineCPUExpandFeatures | golibvirt.ConnectBaselineCPUMigratable
+	if text, err = q.l.ConnectBaselineHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, []string{text}, uint32(flags)); err != nil {
+		return nil, err
+	}
+	out := new(libvirtxml.DomainCPU)
+	return out, out.Unmarshal(text)
+}
+
+// Processor implements hypervisor.CPUModeler. On arm64, KVM gives guests only the host's own processor.
+func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.Processor, error) {
+	if d.opt.Host.Arch == cpuarch.ARM64 {
+		return hypervisor.Processor{}, nil
+	}
+	s, err := d.own(ctx) // libvirt may have to start QEMU to answer
+	if err != nil {
+		return hypervisor.Processor{}, err
+	}
+	defer s.conn.Close()
+	var out hypervisor.Processor
+	err = s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
+		q := d.cpuQuery(l, virtType(a))
+		own, usable, err := q.capabilities()
+		if err == nil {
+			out, err = describeProcessor(own, usable, q.expand)
+		}
+		return err
+	})
+	if err != nil {
+		return hypervisor.Processor{}, fmt.Errorf("read the host's CPU models: %w", err)
+	}
+	return out, nil
+}
+
+// describeProcessor ranks the usable models: the host's vendor first, and then by their number of features.
+func describeProcessor(own *libvirtxml.DomainCPU, usable []libvirtxml.DomainCapsCPUModel,
+	expand func(*libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error),
+) (hypervisor.Processor, error) {
+	out := hypervisor.Processor{Vendor: own.Vendor}
+	all, err := expand(own)
+	if err != nil {
+		return out, err
+	}
+	for _, name := range required(all) {
+		if hypervisor.IsNestedFeature(name) {
+			out.NestedFeatures = append(out.NestedFeatures, name)
+		} else {
+			out.Features = append(out.Features, name)
+		}
+	}
+	rank := map[string]int{}
+	for _, m := range usable {
+		c, err := expand(customCPU(m.Name))
+		if _, refused := errors.AsType[golibvirt.Error](err); refused { // QEMU has the model, and libvirt cannot describe it
+			continue
+		} else if err != nil {
+			return out, err
+		}
+		if features := required(c); slices.Contains(features, "lm") { // long mode: the model has 64 bits
+			const ownVendor = 10_000 // more than any number of features
+			if rank[m.Name] = len(features); m.Vendor == own.Vendor {
+				rank[m.Name] += ownVendor
+			}
+			out.Models = append(out.Models, m.Name)
+		}
+	}
+	slices.SortFunc(out.Models, func(a, b string) int { return cmp.Or(rank[b]-rank[a], strings.Compare(a, b)) })
+	return out, nil
+}
+
+// liveDomain returns the definition of a running guest. A CPU model in it has the features that the guest really got.
+func liveDomain(l *golibvirt.Libvirt, dom golibvirt.Domain) (*libvirtxml.Domain, error) {
+	text, err := l.DomainGetXMLDesc(dom, 0)
+	if err != nil {
+		return nil, err
+	}
+	def := new(libvirtxml.Domain)
+	return def, def.Unmarshal(text)
+}
+
+// guestCPU describes the processor that a running guest sees, for compareCPU on another host. It is empty on arm64, where
+// libvirt cannot compare features.
+func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, error) {
+	if d.opt.Host.Arch == cpuarch.ARM64 {
+		return "", nil
+	}
+	def, err := liveDomain(l, dom)
+	if err != nil || def.CPU == nil {
+		return "", err
+	}
+	if isNamed(def.CPU) {
+		return forComparison(def.CPU)
+	}
+	q := d.cpuQuery(l, def.Type)
+	own, _, err := q.capabilities()
+	if err == nil {
+		own, err = q.expand(own)
+	}
+	if err != nil {
+		return "", err
+	}
+	nests := !slices.Contains(def.CPU.Features, libvirtxml.DomainCPUFeature{Policy: "disable", Name: "svm"})
+	for i, f := range own.Features {
+		if !nests && hypervisor.IsNestedFeature(f.Name) {
+			own.Features[i].Policy = "disable"
+		}
+	}
+	return forComparison(own)
+}
+
+// forComparison returns the XML of a CPU's model and features, without what depends on its topology.
+func forComparison(c *libvirtxml.DomainCPU) (string, error) {
+	out := customCPU(c.Model.Value)
+	out.Features = slices.Clone(c.Features)
+	for i, f := range out.Features {
+		if slices.Contains(topologyFeatures, f.Name) {
+			out.Features[i].Policy = "disable"
+		}
+	}
+	return out.Marshal()
+}
+
+// compareCPU has libvirt compare a guest's processor with what this host can provide. It fails with hypervisor.ErrCPU,
+// and names the missing features, if the guest would lose any.
+func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu string) error {
+	if cpu == "" {
+		return nil
+	}
+	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
+		q := d.cpuQuery(l, virtType(spec.Accel))
+		_, err := l.ConnectCompareHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, cpu, uint32(golibvirt.ConnectCompareCPUFailIncompatible))
+		return err
+	})
+	refusal, refused := errors.AsType[golibvirt.Error](err)
+	switch {
+	case !refused:
+		return err
+	case refusal.Code == uint32(golibvirt.ErrCPUIncompatible):
+		return fmt.Errorf("%w: %s; choose another host, or stop and start the instance",
+			hypervisor.ErrCPU, strings.TrimPrefix(refusal.Message, "the CPU is incompatible with host CPU: "))
+	case spec.CPUModel.Name != "":
+		return fmt.Errorf("%w: %s; upgrade libvirt on this host, or stop and start the instance", hypervisor.ErrCPU, refusal.Message)
+	}
+	// An older libvirt does not know all names that a newer one has for the same processor. The servers have compared the
+	// processors' family, model and stepping.
+	d.opt.Log.Warn("libvirt cannot compare a guest's processor with this host's", "instance_id", spec.Instance, "err", err)
+	return nil
+}
+
+// savedDefinition returns the definition to save with a paused guest's memory. It says which processor the guest needs:
+// the exact features of its CPU model, or else this host's own processor.
+func (d *Driver) savedDefinition(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, error) {
+	text, err := l.DomainGetXMLDesc(dom, golibvirt.DomainXMLMigratable)
+	if err != nil {
+		return "", err
+	}
+	live, err := liveDomain(l, dom)
+	if err != nil || !isNamed(live.CPU) || d.opt.Host.Arch == cpuarch.ARM64 {
+		return withCPU(text, d.opt.Host.CPU), err
+	}
+	var saved libvirtxml.Domain
+	if err := saved.Unmarshal(text); err != nil {
+		return "", err
+	}
+	saved.CPU = live.CPU
+	return saved.Marshal()
+}
+
+// compareSavedCPU is compareCPU for a guest that is restored from saved memory with a CPU model.
+func (d *Driver) compareSavedCPU(ctx context.Context, spec hypervisor.Spec, def *libvirtxml.Domain) error {
+	if !isNamed(def.CPU) || spec.ARM64() {
+		return nil
+	}
+	cpu, err := forComparison(def.CPU)
+	if err != nil {
+		return err
+	}
+	return d.compareCPU(ctx, spec, cpu)
+}

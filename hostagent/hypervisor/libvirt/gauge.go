@@ -1,0 +1,96 @@
+package libvirt
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+var _ hypervisor.Gauge = (*Driver)(nil)
+
+// tick is the unit of the times in /proc/stat and /proc/PID/stat: USER_HZ is 100 on x86-64 and arm64.
+const tick = 10 * time.Millisecond
+
+// ReadLoad implements hypervisor.Gauge. It reads /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot delay it.
+func (d *Driver) ReadLoad() (hypervisor.LoadCounters, error) {
+	return readLoad(os.DirFS("/"), d.opt.Prefix)
+}
+
+func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
+	stat, statErr := fs.ReadFile(root, "proc/stat")
+	memory, memoryErr := fs.ReadFile(root, "proc/meminfo")
+	if err := errors.Join(statErr, memoryErr); err != nil {
+		return hypervisor.LoadCounters{}, err
+	}
+	// The first line has the ticks of user, nice, system, idle, iowait, irq, softirq and steal. User and nice include guests.
+	t := fieldsAfter(string(stat), "cpu ")
+	out := hypervisor.LoadCounters{
+		CPUs: strings.Count(string(stat), "\ncpu"), Busy: tick * time.Duration(sumOf(t, 0, 1, 2, 5, 6, 7)), Idle: tick * time.Duration(sumOf(t, 3, 4)),
+		MemoryKiB: sumOf(fieldsAfter(string(memory), "MemTotal:"), 0), AvailableKiB: sumOf(fieldsAfter(string(memory), "MemAvailable:"), 0),
+		Guests: map[string]hypervisor.GuestCounters{},
+	}
+	if out.CPUs == 0 || out.MemoryKiB == 0 {
+		return hypervisor.LoadCounters{}, fmt.Errorf("/proc reports %d processors and %d KiB of memory", out.CPUs, out.MemoryKiB)
+	}
+	out.AvailableKiB = min(out.MemoryKiB, out.AvailableKiB+reclaimableARC(root))
+	files, err := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid")
+	for _, file := range files {
+		pid, _ := fs.ReadFile(root, file) // the guest may have just ended
+		if g, ok := readProcess(root, "proc/"+strings.TrimSpace(string(pid))); ok && len(pid) > 0 {
+			out.Guests[strings.TrimSuffix(strings.TrimPrefix(path.Base(file), DomainName(prefix, "")), ".pid")] = g
+		}
+	}
+	return out, err
+}
+
+// reclaimableARC returns the KiB of ZFS's cache that the kernel frees on demand. MemAvailable does not count them.
+func reclaimableARC(root fs.FS) int64 {
+	stats, _ := fs.ReadFile(root, "proc/spl/kstat/zfs/arcstats") // lines of name, type and value; missing without ZFS
+	return max(0, sumOf(fieldsAfter(string(stats), "size "), 1)-sumOf(fieldsAfter(string(stats), "c_min "), 1)) >> 10
+}
+
+// readProcess reads the counters of the process whose directory is dir.
+func readProcess(root fs.FS, dir string) (out hypervisor.GuestCounters, ok bool) {
+	stat, err := fs.ReadFile(root, dir+"/stat")
+	if err != nil {
+		return out, false
+	}
+	// The command, in parentheses, can contain spaces. After it, utime, stime and rss have the indexes 11, 12 and 21.
+	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
+	out.Busy = tick * time.Duration(sumOf(fields, 11, 12))
+	out.ResidentKiB = sumOf(fields, 21) * int64(os.Getpagesize()) >> 10
+	threads, _ := fs.Glob(root, dir+"/task/*/schedstat") // missing in a kernel without CONFIG_SCHED_INFO
+	for _, file := range threads {
+		text, _ := fs.ReadFile(root, file) // nanoseconds on a processor, and waiting for one
+		out.Waiting += time.Duration(sumOf(strings.Fields(string(text)), 1))
+	}
+	return out, true
+}
+
+// fieldsAfter returns the fields that follow a prefix on the first line that has the prefix.
+func fieldsAfter(text, prefix string) []string {
+	for line := range strings.Lines(text) {
+		if rest, ok := strings.CutPrefix(line, prefix); ok {
+			return strings.Fields(rest)
+		}
+	}
+	return nil
+}
+
+// sumOf adds the fields at some indexes. A field that is missing or is not a number counts as 0.
+func sumOf(fields []string, indexes ...int) (sum int64) {
+	for _, i := range indexes {
+		if i < len(fields) {
+			n, _ := strconv.ParseInt(fields[i], 10, 64)
+			sum += n
+		}
+	}
+	return sum
+}
