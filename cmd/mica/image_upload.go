@@ -65,6 +65,9 @@ func imageUploadCommand() *cobra.Command {
 			if architecture == "" {
 				architecture = cmp.Or(client.onlyArch(cmd.Context()), string(cpuarch.Native()))
 			}
+			if architecture == string(cpuarch.ARM64) {
+				disk.Appliance = nil // arm64 has neither Windows nor compatible hardware
+			}
 			tags = withMachine(tags, platform, disk.Appliance, mode != "")
 			if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
 				mode = disk.BootMode

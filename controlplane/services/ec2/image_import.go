@@ -216,15 +216,14 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 		Tags: resource.NewTags(in.TagSpecifications, "import-image-task"),
 		Arch: ptr.Or(in.Architecture, "x86_64"), BootMode: ptr.Val(in.BootMode),
 	}
-	var err error
-	if t.Platform, err = importPlatform(c, in); err != nil {
-		return nil, err
-	}
 	plan, err := a.planImport(c, in, t)
 	if err != nil || plan.existing != nil {
 		return plan.existing, err
 	}
 	if err := cmp.Or(checkArchBootMode(t.Arch, t.BootMode), a.moreImageTasks(c)); err != nil {
+		return nil, err
+	}
+	if t.Platform, err = importPlatform(c, in, t.Arch); err != nil {
 		return nil, err
 	}
 	if t.Disks, err = a.importDisks(c, in, t.ID, plan); err != nil {

@@ -33,9 +33,9 @@ func checkWindows(knows bool, arch string) error {
 }
 
 // importPlatform returns the Platform of an import task. Empty leaves it to the descriptor of an OVA.
-func importPlatform(c *action.Call, in *gen.ImportImageRequest) (string, error) {
+func importPlatform(c *action.Call, in *gen.ImportImageRequest, arch string) (string, error) {
 	if ptr.Val(in.Platform) == "Windows" {
-		return *in.Platform, checkWindows(c.Knows(10), ptr.Val(in.Architecture))
+		return *in.Platform, checkWindows(c.Knows(10), arch)
 	}
 	if !c.Knows(10) {
 		return "Linux", nil

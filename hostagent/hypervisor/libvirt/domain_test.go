@@ -40,6 +40,8 @@ func goldenSpecs() map[string]hypervisor.Spec {
 	tuned.VNC, tuned.VCPUs, tuned.Threads, tuned.IOThreads, tuned.MaxNICs = false, 8, 2, 2, 0
 	tuned.NICs = []hypervisor.NIC{{Tap: "tap6789abcdef0", MAC: "02:11:22:33:44:55", Queues: 8}}
 	tuned.Host = hypervisor.Host{Emulator: "/usr/bin/qemu-system-x86_64", CPU: "AuthenticAMD 25-1-1", Nested: true}
+	windows := plain
+	windows.Accel, windows.HyperV = hypervisor.KVM, true
 	arm := plain
 	arm.Host, arm.Threads = hypervisor.Host{Arch: cpuarch.ARM64}, 1
 	arm.UEFI = &hypervisor.UEFI{Code: "/usr/share/AAVMF/AAVMF_CODE.fd", Variables: uefi.UEFI.Variables}
@@ -54,6 +56,7 @@ func goldenSpecs() map[string]hypervisor.Spec {
 		"dedicated": dedicated, "burstable": burstable,
 		"tcg": plain, "kvm-two-disks-two-nics-vnc": full, "uefi": uefi, "kvm-amd-threads-queues": tuned,
 		"arm64-tcg": arm, "arm64-kvm-vnc-tpm": board,
+		"kvm-windows": windows,
 	}
 }
 
