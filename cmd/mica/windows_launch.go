@@ -16,7 +16,7 @@ const platformWindows = model.PlatformWindows
 // prepareWindows gives the launch of a Windows image an RSA key, which can encrypt the password. It opens no port unless the
 // user lists it, because Remote Desktop accepts passwords.
 func (l *launch) prepareWindows() (err error) {
-	if l.image.Platform != platformWindows {
+	if l.image.Platform != platformWindows || l.key == nil { // --lan-only launches without a key
 		return nil
 	}
 	if !l.cmd.Flags().Changed("open") {
