@@ -69,7 +69,7 @@ func (a *API) describeInstanceAttribute(c *action.Call, in *gen.DescribeInstance
 	case "sriovNetSupport":
 		out.SriovNetSupport = text("simple")
 	case "enaSupport":
-		out.EnaSupport = flag(true)
+		out.EnaSupport = flag(i.hasVirtio())
 	case "enclaveOptions":
 		out.EnclaveOptions = &gen.EnclaveOptions{Enabled: new(false)}
 	default:

@@ -27,7 +27,7 @@ func instanceFields() map[string]instanceField {
 		"availability-zone-id": func(i *instanceRow) []string { return resource.StringValue(model.ZoneID(i.Zone)) },
 		"client-token":         func(i *instanceRow) []string { return resource.StringValue(i.ClientToken) },
 		"ebs-optimized":        func(i *instanceRow) []string { return resource.BoolValue(i.EBSOptimized) },
-		"ena-support":          resource.ConstantValue[*instanceRow]("true"),
+		"ena-support":          func(i *instanceRow) []string { return resource.BoolValue(i.hasVirtio()) },
 		"hypervisor":           resource.ConstantValue[*instanceRow]("xen"),
 		"image-id":             func(i *instanceRow) []string { return resource.StringValue(i.ImageID) },
 		"instance-id":          func(i *instanceRow) []string { return resource.StringValue(i.ID) },

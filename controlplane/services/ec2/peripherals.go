@@ -5,10 +5,12 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
 )
 
 // checkHardwareTags validates the tags that choose the devices of an instance, or of an image's instances.
@@ -29,7 +31,11 @@ func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 }
 
 // checkNewHardwareTags is checkHardwareTags for tags that are added to a resource of any type.
-func checkNewHardwareTags(c *action.Call, id string, tags model.Tags) error {
+func checkNewHardwareTags(c *action.Call, id string, added []*gen.Tag) error {
+	tags := model.Tags{}
+	for _, t := range added {
+		tags[*t.Key] = ptr.Val(t.Value)
+	}
 	if i := store.Instances.Get(c, id); i != nil {
 		return checkHardwareTags(c, i.Arch, tags)
 	}

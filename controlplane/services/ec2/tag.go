@@ -123,7 +123,7 @@ func (a *API) createTags(c *action.Call, in *gen.CreateTagsRequest) (*gen.Create
 		for _, t := range in.Tags {
 			tags[*t.Key] = ptr.Val(t.Value)
 		}
-		if err := checkNewHardwareTags(c, id, tags); err != nil {
+		if err := checkNewHardwareTags(c, id, in.Tags); err != nil {
 			return nil, err
 		}
 		if len(userTagsOf(tags)) > kit.MaxTags {
