@@ -28,8 +28,8 @@ func TestARM64Guest(t *testing.T) {
 	c.ask(t, "AuthorizeSecurityGroupIngress", "GroupId", c.group, "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
 
 	const userData = shell + "uname -m > /run/from-user-data\n"
-	armID := c.launchFile(t, armImage, "arm64", "t4g.nano", userData)
-	x86 := c.settled(t, c.launchFile(t, x86Image, "x86_64", "t3.nano", userData))
+	armID := c.launchImage(t, c.importFile(t, armImage, "--arch", "arm64", "--root-size", "1"), "t4g.nano", userData)
+	x86 := c.settled(t, c.launchImage(t, c.importFile(t, x86Image, "--root-size", "1"), "t3.nano", userData))
 	g := c.settled(t, armID)
 	if x86.Host != "h1" || g.Host == "h1" {
 		t.Fatalf("the x86-64 guest is on %s, and the arm64 guest on %s", x86.Host, g.Host)
@@ -45,6 +45,7 @@ func TestARM64Guest(t *testing.T) {
 
 	v := c.volume(t, g)
 	v.read(t, g)
+	c.insertCD(t, g, "on-the-cd")
 
 	t.Log("it migrates to the other arm64 host, and not to the x86-64 host")
 	if _, err := c.tryMigrate(g.ID, "h1"); err == nil || !strings.Contains(err.Error(), "architecture") {
@@ -57,23 +58,65 @@ func TestARM64Guest(t *testing.T) {
 	must(t, connection.say())
 	testkit.Wait(t, deadline, "the guest to be only on "+to, func() bool { return c.onlyOn(t, g.ID) == to })
 
+	t.Log("it hibernates and resumes")
+	g.prints(t, "echo remembered > /run/memory", "")
+	c.ask(t, "StopInstances", "InstanceId.1", g.ID, "Hibernate", "true")
+	c.awaitText(t, "<name>stopped<", "DescribeInstances", "InstanceId.1", g.ID)
+	c.ask(t, "StartInstances", "InstanceId.1", g.ID)
+	g = c.settled(t, g.ID)
+	g.prints(t, "echo 3 > /proc/sys/vm/drop_caches; cat /run/memory /cd/hello", "remembered\non-the-cd")
+
 	t.Log("it stops at the power button, and starts with its volumes")
 	must(t, c.stopAndStart(t, g.ID))
-	if said := c.consoleOf(guest{ID: g.ID, Host: to}); !strings.Contains(said, "MICA-TINY: power button") {
+	if said := c.consoleOf(g); !strings.Contains(said, "MICA-TINY: power button") {
 		t.Errorf("the guest did not notice the power button:\n%s", said)
 	}
 	g = c.settled(t, g.ID)
 	g.prints(t, "cat /disk/boots", "2")
 	v.read(t, g)
+
+	t.Log("an image of it boots with its UEFI variables")
+	ami := between(c.ask(t, "CreateImage", "InstanceId", g.ID, "Name", "copy", "NoReboot", "true"), "<imageId>", "</imageId>")
+	c.awaitText(t, "<imageState>available<", "DescribeImages", "ImageId.1", ami)
+	if out := c.ask(t, "DescribeImageAttribute", "ImageId", ami, "Attribute", "uefiData"); between(out, "<value>", "</value>") == "" {
+		t.Errorf("the image has no UEFI variables: %s", out)
+	}
+	c.terminate(t, g.ID)
+	c.settled(t, c.launchImage(t, ami, "t4g.nano", userData)).prints(t, "cat /disk/boots", "3")
 }
 
-// launchFile imports an image, and launches an instance of it in the cluster's security group.
-func (c *cluster) launchFile(t *testing.T, file, arch, instanceType, userData string) string {
+// insertCD inserts a CD with a text in its file hello into a running guest, which mounts it at /cd.
+func (c *cluster) insertCD(t *testing.T, g guest, text string) {
 	t.Helper()
-	ami, err := c.Mica(t.Context(), "s1", "image", "import", file, "--name", "tiny-"+arch, "--arch", arch, "--root-size", "1")
+	iso := c.importFile(t, guestimg.DataISO(t, text), "--arch", "arm64")
+	snapshot := between(c.ask(t, "DescribeImages", "ImageId.1", iso), "<snapshotId>", "</snapshotId>")
+	volume := between(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", region+"a", "ClientToken", text), "<volumeId>", "</volumeId>")
+	c.ask(t, "AttachVolume", "VolumeId", volume, "InstanceId", g.ID, "Device", "/dev/sr1")
+	c.awaitText(t, "<status>attached<", "DescribeVolumes", "VolumeId.1", volume)
+	out, _ := g.sh("ls -l /sys/block/; for i in 1 2 3 4; do for d in 0 1; do echo try $i sr$d; head -c 1 /dev/sr$d | wc -c; done; done; dmesg | tail -20")
+	t.Log(out)
+	g.prints(t, "mkdir /cd; mount -t iso9660 -o ro /dev/sr1 /cd; cat /cd/hello", text)
+}
+
+// awaitText repeats a call until its response contains a text.
+func (c *cluster) awaitText(t *testing.T, want, action string, params ...string) {
+	t.Helper()
+	testkit.Wait(t, deadline, action+" to answer with "+want, func() bool { return strings.Contains(c.ask(t, action, params...), want) })
+}
+
+// importFile imports an image and returns its ID.
+func (c *cluster) importFile(t *testing.T, file string, flags ...string) string {
+	t.Helper()
+	ami, err := c.Mica(t.Context(), "s1", append([]string{"image", "import", file}, flags...)...)
 	must(t, err)
-	out := c.ask(t, "RunInstances", "ImageId", strings.TrimSpace(ami), "InstanceType", instanceType, "MinCount", "1", "MaxCount", "1",
-		"SecurityGroupId.1", c.group, "ClientToken", t.Name()+arch, "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
+	return strings.TrimSpace(ami)
+}
+
+// launchImage launches an instance that can hibernate in the cluster's security group.
+func (c *cluster) launchImage(t *testing.T, ami, instanceType, userData string) string {
+	t.Helper()
+	out := c.ask(t, "RunInstances", "ImageId", ami, "InstanceType", instanceType, "MinCount", "1", "MaxCount", "1", "ClientToken", ami,
+		"SecurityGroupId.1", c.group, "HibernationOptions.Configured", "true", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
 	return between(out, "<instanceId>", "</instanceId>")
 }
 
