@@ -93,8 +93,6 @@ func (c *cluster) insertCD(t *testing.T, g guest, text string) {
 	volume := between(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", region+"a", "ClientToken", text), "<volumeId>", "</volumeId>")
 	c.ask(t, "AttachVolume", "VolumeId", volume, "InstanceId", g.ID, "Device", "/dev/sr1")
 	c.awaitText(t, "<status>attached<", "DescribeVolumes", "VolumeId.1", volume)
-	out, _ := g.sh("ls -l /sys/block/; for i in 1 2 3 4; do for d in 0 1; do echo try $i sr$d; head -c 1 /dev/sr$d | wc -c; done; done; dmesg | tail -20")
-	t.Log(out)
 	g.prints(t, "mkdir /cd; mount -t iso9660 -o ro /dev/sr1 /cd; cat /cd/hello", text)
 }
 

@@ -40,6 +40,12 @@ func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 			Device: "cdrom", Serial: serial, ReadOnly: &libvirtxml.DomainDiskReadOnly{},
 			Target: &libvirtxml.DomainDiskTarget{Dev: portName(firstCDPort + n), Bus: bus},
 		}
+		// Each SCSI drive is its own target. As LUNs of one target, QEMU reports the drives in reverse order, so Linux would
+		// call the first drive sr1.
+		if bus == "scsi" {
+			zero := new(uint(0))
+			drive.Address = &libvirtxml.DomainAddress{Drive: &libvirtxml.DomainAddressDrive{Controller: zero, Bus: zero, Target: new(uint(n)), Unit: zero}}
+		}
 		var medium hypervisor.Disk
 		if at := slices.IndexFunc(spec.Disks, func(d hypervisor.Disk) bool { return d.Serial == serial }); at >= 0 {
 			medium = spec.Disks[at]
