@@ -113,3 +113,14 @@ func TestQEMUTakesPeripherals(t *testing.T) {
 		}
 	}
 }
+
+// Linux numbers SCSI drives by target, but the LUNs of one target in the reverse order in which QEMU reports them.
+func TestSCSIDrivesAreTargets(t *testing.T) {
+	spec := goldenSpecs()["arm64-tcg"]
+	spec.CDDrives = true
+	for n, drive := range parsedDomain(t, spec).Devices.Disks[1:] {
+		if a := drive.Address; a == nil || *a.Drive.Target != uint(n) || *a.Drive.Unit != 0 {
+			t.Errorf("drive %d is not LUN 0 of target %[1]d", n)
+		}
+	}
+}
