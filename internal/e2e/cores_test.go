@@ -109,7 +109,11 @@ var allowedCPUs = regexp.MustCompile(`Cpus_allowed_list:\s+(\S+)`)
 func (m *Mica) runsOn(id string, vcpus, others cpuset.Set) {
 	m.t.Helper()
 	want, got := map[string]bool{"vCPU on " + vcpus.String(): true, "other on " + others.String(): true}, map[string]bool{}
-	defer func() { m.t.Logf("the threads of %s: %v", id, got) }()
+	defer func() {
+		if m.t.Failed() {
+			m.t.Logf("the threads of %s: %v", id, got)
+		}
+	}()
 	testkit.Wait(m.t, patience, fmt.Sprint("the threads ", want), func() bool {
 		clear(got)
 		threads, _ := filepath.Glob(m.qemuProc(id) + "/task/*/status")

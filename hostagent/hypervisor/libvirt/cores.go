@@ -292,14 +292,27 @@ func (d *Driver) repin(ctx context.Context, g pins) error {
 	if g.dedicated {
 		g.vcpus = nil
 	}
-	if !wrong(g.emulator) && !slices.ContainsFunc(slices.Concat(g.vcpus, g.ioThreads), wrong) {
-		return nil
+	if wrong(g.emulator) || slices.ContainsFunc(slices.Concat(g.vcpus, g.ioThreads), wrong) {
+		d.opt.Log.Info("moving a guest to the shared CPUs", "instance_id", g.instance, "cpus", want.String())
+		if err := d.pinThreads(ctx, g, want); err != nil {
+			return err
+		}
+	} else if len(g.emulator) == 0 {
+		return nil // it was never pinned
 	}
-	mask := make([]byte, want[len(want)-1]/8+1)
-	for _, cpu := range want {
+	// This also runs if the definition is right already, because an agent may have died between the two steps.
+	if err := pinHelperThreads(g.dom.Name, want); err != nil {
+		d.opt.Log.Warn("only the cpuset cgroup confines QEMU's helper threads", "instance_id", g.instance, "err", err)
+	}
+	return nil
+}
+
+// pinThreads has libvirt move a guest's emulator and I/O threads, and the vCPUs in g.vcpus.
+func (d *Driver) pinThreads(ctx context.Context, g pins, cpus cpuset.Set) error {
+	mask := make([]byte, cpus[len(cpus)-1]/8+1)
+	for _, cpu := range cpus {
 		mask[cpu/8] |= 1 << (cpu % 8)
 	}
-	d.opt.Log.Info("moving a guest to the shared CPUs", "instance_id", g.instance, "cpus", want.String())
 	return d.reach(ctx, g.instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
 		for n := range g.vcpus {
 			if err := l.DomainPinVcpuFlags(g.dom, uint32(n), mask, uint32(golibvirt.DomainAffectLive)); err != nil {
