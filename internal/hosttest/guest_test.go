@@ -93,6 +93,7 @@ func (h *host) hardware(t *testing.T) {
 		t.Fatalf("QEMU has no CPU topology: %s", arguments)
 	}
 	expect(t, "QEMU's sockets", topology[1], "sockets=1")
+	h.expectBurstableWeight(t, pid)
 	expect(t, "QEMU's cores and threads", topology[2], fmt.Sprintf("cores=%d,threads=%d", i.Cores, i.Threads))
 
 	// The host has one of these flags, because it has KVM.

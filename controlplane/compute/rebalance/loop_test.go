@@ -110,6 +110,9 @@ func TestRulesOfMigrationApply(t *testing.T) {
 		{says: "Capacity Reservation", change: func(c *cloud) {
 			edit(c, store.Boots, model.BootID("i", 1), func(b *model.Boot) { b.Reservation = "cr" })
 		}},
+		{says: "would not free shared capacity", change: func(c *cloud) {
+			edit(c, store.Boots, model.BootID("i", 1), func(b *model.Boot) { b.Pinning.VCPUs = []int{1} })
+		}},
 		{says: "instance store", change: func(c *cloud) { edit(c, store.Instances, "i", func(i *model.Instance) { i.Store.Disks = 1 }) }},
 		{says: "opts out", change: func(c *cloud) {
 			edit(c, store.Instances, "i", func(i *model.Instance) { i.Tags = map[string]string{model.RebalanceTag: "off"} })

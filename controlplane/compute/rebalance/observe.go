@@ -161,6 +161,8 @@ func stays(i *model.Instance, b *model.Boot) string {
 		return "it opts out with the tag " + model.RebalanceTag
 	case b.Reservation != "":
 		return "it uses a Capacity Reservation, whose capacity is on this host"
+	case b.Pinning.IsSet():
+		return "it has dedicated cores, so moving it would not free shared capacity"
 	case i.Placement.Tenancy == "host":
 		return "it runs on a Dedicated Host"
 	}

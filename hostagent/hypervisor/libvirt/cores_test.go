@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"testing/fstest"
+	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"libvirt.org/go/libvirtxml"
@@ -118,5 +120,15 @@ func TestPinsAfterAMigration(t *testing.T) {
 		if got := [2]string{g.held(host).String(), g.reaches(host).String()}; err != nil || got != want {
 			t.Errorf("the guest holds and reaches %q, want %q: %v", got, want, err)
 		}
+	}
+}
+
+func TestLoadOfTheSharedCPUs(t *testing.T) {
+	const busy, idle = " 90 0 10 0 0 0 0 0 0 0\n", " 0 0 0 100 0 0 0 0 0 0\n"
+	root := fstest.MapFS{"proc/stat": {Data: []byte("cpu  180 0 20 200 0 0 0 0 0 0\ncpu0" + busy + "cpu1" + busy + "cpu2" + idle + "cpu3" + idle)}}
+	whole := hypervisor.LoadCounters{CPUs: 4, Busy: 2 * time.Second, Idle: 2 * time.Second, MemoryKiB: 4 << 20, AvailableKiB: 1 << 20}
+	got, err := sharedLoad(root, whole, topology.Simulated(4, cpuset.Of(2, 3), 1024))
+	if err != nil || got.CPUs != 2 || got.Busy != 2*time.Second || got.Idle != 0 || got.MemoryKiB != 2<<20 {
+		t.Errorf("the load is %+v: %v", got, err)
 	}
 }

@@ -20,7 +20,12 @@ const tick = 10 * time.Millisecond
 
 // ReadLoad implements hypervisor.Gauge. It reads /proc and libvirt's PID files, so a busy libvirtd or QEMU cannot delay it.
 func (d *Driver) ReadLoad() (hypervisor.LoadCounters, error) {
-	return readLoad(os.DirFS("/"), d.opt.Prefix)
+	root := os.DirFS("/")
+	load, err := readLoad(root, d.opt.Prefix)
+	if err != nil {
+		return load, err
+	}
+	return sharedLoad(root, load, d.opt.Topology)
 }
 
 func readLoad(root fs.FS, prefix string) (hypervisor.LoadCounters, error) {
