@@ -88,7 +88,7 @@ func TestResolveImage(t *testing.T) {
 	cmd.SetContext(t.Context())
 	cmd.SetErr(importingHost{t, cloud})
 	for name, want := range map[string]int{"demo/1": 1, "demo": 1, "demo-1": 1, "web": 4, "theirs": 7, testImageID(3): 3} {
-		if got, err := resolveImage(cmd, client, name, ""); err != nil || got.ID != testImageID(want) || got.RootGiB != 1 {
+		if got, err := resolveImage(cmd, client, name, ""); err != nil || got.ID != testImageID(want) || len(got.Disks) != 1 {
 			t.Errorf("%s: %+v, %v; want image %d", name, got, err, want)
 		}
 	}
