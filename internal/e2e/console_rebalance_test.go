@@ -48,7 +48,9 @@ func TestConsoleRebalancing(t *testing.T) {
 	o.Click("Turn on…")
 	o.Submit("Period (minutes)", "0.5")
 	o.Sees("No instance was moved in the last week")
-	testkit.Wait(t, 5*time.Minute, "the host to be overloaded", func() bool { return strings.Contains(m.CLI("rebalance", "plan"), "No guest can leave") })
+	testkit.Wait(t, 5*time.Minute, "only the cordon to keep the guests in place", func() bool {
+		return strings.Contains(m.CLI("rebalance", "plan"), "no available host")
+	})
 	o.Click("Turn off")
 	o.Sees("Off. When it is on")
 	m.CLI("host", "uncordon", "haswell")
