@@ -37,6 +37,7 @@ type instance struct {
 	Image       string    `xml:"imageId"`
 	Zone        string    `xml:"placement>availabilityZone"`
 	VPC         string    `xml:"vpcId"`
+	Outpost     string    `xml:"outpostArn"` // of the LAN that it is on
 	PrivateIP   string    `xml:"privateIpAddress"`
 	PublicIP    string    `xml:"ipAddress"`
 	Launched    time.Time `xml:"launchTime"`

@@ -205,3 +205,11 @@ func (l *launch) reportLAN(i *instance) {
 		fmt.Fprintf(out, "Open its serial console with:\n  %s\n", commandLine(l.cmd, "mica", "console", l.name))
 	}
 }
+
+// vpcAddress returns the instance's private address, or "" if its only interface is on a LAN, where that address is unused.
+func (i *instance) vpcAddress() string {
+	if i.Outpost != "" && len(i.Interfaces) == 1 {
+		return ""
+	}
+	return i.PrivateIP
+}

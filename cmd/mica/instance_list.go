@@ -28,7 +28,7 @@ type listedInstance struct {
 func (i *instance) listed() listedInstance {
 	return listedInstance{
 		Name: i.name(), ID: i.ID, State: i.State, Reason: i.StateReason, Type: i.Type, Image: i.Image,
-		PublicIP: i.PublicIP, PrivateIP: i.PrivateIP, Zone: i.Zone, Launched: i.Launched,
+		PublicIP: i.PublicIP, PrivateIP: i.vpcAddress(), Zone: i.Zone, Launched: i.Launched,
 	}
 }
 
