@@ -49,15 +49,20 @@ func (h *hostState) goingDown(ctx context.Context) bool {
 }
 
 // goingDown asks systemd, which knows from the moment that a shutdown begins. Where there is
-// none, /run/nologin is the custom.
-func goingDown(ctx context.Context) bool {
-	if _, err := os.Stat("/run/systemd/system"); err == nil {
+// none, /run/nologin is the custom. That file also decides if systemd is too busy to answer:
+// systemd-user-sessions creates it at the start of a shutdown.
+func goingDown(ctx context.Context) bool { return goingDownIn(ctx, "/run") }
+
+func goingDownIn(ctx context.Context, run string) bool {
+	if _, err := os.Stat(run + "/systemd/system"); err == nil {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
 		out, _ := exec.CommandContext(ctx, "systemctl", "is-system-running").Output() // fails unless all is well
-		return strings.TrimSpace(string(out)) == "stopping"
+		if state := strings.TrimSpace(string(out)); state != "" && state != "unknown" {
+			return state == "stopping"
+		}
 	}
-	_, err := os.Stat("/run/nologin")
+	_, err := os.Stat(run + "/nologin")
 	return err == nil
 }
 

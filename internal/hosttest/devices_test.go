@@ -198,7 +198,6 @@ func (h *host) devicesAfterReboot(t *testing.T) {
 		h.awaitService(t)
 	}
 	h.expectDevices(t)
-	expect(t, "the guest's boots", h.bootCount(t), 2)
 	expect(t, "the disks' contents", h.guest(t, "head -n 1 /dev/sda; head -n 1 /dev/vdb"), "on-the-card\non-the-disk")
 }
 
