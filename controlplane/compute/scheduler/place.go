@@ -102,9 +102,10 @@ func (p *placer) zones() []*zone {
 	return out
 }
 
-// fromIndex reports whether there is an index for the request.
+// fromIndex reports whether there is an index for the request. Dedicated cores have none: the index leaves out hosts
+// without shared capacity, which may still have free cores.
 func (p *placer) fromIndex() bool {
-	if p.r.Hosts == nil && len(p.r.Zones) > 0 {
+	if p.r.Hosts == nil && len(p.r.Zones) > 0 && p.r.Cores.Count == 0 {
 		_, p.indexed = p.Ordered(Index{Zone: p.r.Zones[0], Arch: p.r.Arch, Strategy: Spread})
 	}
 	return p.indexed

@@ -103,6 +103,33 @@ func TestDedicatedCores(t *testing.T) {
 	wantShared(8192)
 }
 
+// A host whose memory is nearly all in huge pages has no shared capacity, so the index of hosts leaves it out.
+func TestDedicatedCoresNeedNoSharedCapacity(t *testing.T) {
+	c := dedicatedCloud(t)
+	c.dedicate("host-a1", "2,6 3,7")
+	c.update(func(tx *store.Tx) error {
+		h := *store.Hosts.Get(tx, "host-a1")
+		h.MemoryMiB = 0
+		if err := store.Hosts.Put(tx, &h); err != nil {
+			return err
+		}
+		for n := range 100 { // a small region does not use the index
+			other := *store.Hosts.Get(tx, "host-a1")
+			other.ID, other.Name, other.Nodes, other.MemoryMiB = fmt.Sprint("host-x", n), fmt.Sprint("x", n), nil, 4096
+			if err := store.Hosts.Put(tx, &other); err != nil {
+				return err
+			}
+		}
+		for _, h := range slices.Collect(store.Hosts.List(tx)) {
+			if err := lifecycle.Index(tx, scheduler.Policy{}, h.ID); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	c.wantPinned(c.running("InstanceType", pinnedType), "host-a1[2 6] []")
+}
+
 func TestAStrayGuestKeepsItsCores(t *testing.T) {
 	c := dedicatedCloud(t)
 	c.dedicate("host-a1", "2,6 3,7")
