@@ -63,9 +63,10 @@ func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hyp
 }
 
 // refusesWeight recognizes a cpu controller that exists, but that qemu.conf disables or a container does not delegate.
+// Under systemd, libvirt sets the weight as a property of the guest's scope, so a refusal can name that property.
 func refusesWeight(err error) bool {
 	e, ok := errors.AsType[golibvirt.Error](err)
-	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares"},
+	return ok && slices.ContainsFunc([]string{"CPU tuning is not available", "cpu.weight", "cpu.shares", "CPUWeight", "CPUShares"},
 		func(words string) bool { return strings.Contains(e.Message, words) })
 }
 
@@ -144,7 +145,9 @@ func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervis
 func (d *Driver) sharedCPUs(ctx context.Context, own cpuset.Set) (cpuset.Set, error) {
 	leftover, known := d.cores.leftovers()
 	if !known {
-		if _, err := d.readPins(ctx); err != nil {
+		// On a host without dedicated cores, one unreadable guest must not keep all others from starting. If it holds
+		// leftover CPUs, followSetting moves the new guests off them later.
+		if _, err := d.readPins(ctx); err != nil && len(d.opt.Topology.Dedicated) > 0 {
 			return nil, err
 		}
 		leftover, _ = d.cores.leftovers()

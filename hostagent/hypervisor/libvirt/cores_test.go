@@ -131,4 +131,21 @@ func TestLoadOfTheSharedCPUs(t *testing.T) {
 	if err != nil || got.CPUs != 2 || got.Busy != 2*time.Second || got.Idle != 0 || got.MemoryKiB != 2<<20 {
 		t.Errorf("the load is %+v: %v", got, err)
 	}
+	got, err = sharedLoad(root, whole, topology.Simulated(4, nil, 0).Only(cpuset.Of(0, 1)))
+	if err != nil || got.CPUs != 2 || got.Idle != 0 {
+		t.Errorf("the load of one kind of core is %+v: %v", got, err)
+	}
+}
+
+func TestOrdinaryHostDoesNotNeedThePinsOfOtherGuests(t *testing.T) {
+	for _, dedicated := range []cpuset.Set{nil, cpuset.Of(2, 3)} {
+		d := Open(Options{
+			Sockets: []string{t.TempDir() + "/missing"}, Wait: time.Millisecond,
+			Topology: topology.Simulated(4, dedicated, 512), Log: slog.New(slog.DiscardHandler),
+		})
+		got, err := d.tuningOf(t.Context(), hypervisor.Spec{})
+		if d.Close(); (err != nil) != (dedicated != nil) || got.SharedCPUs != "" {
+			t.Errorf("with the dedicated CPUs %q: %+v, %v", dedicated, got, err)
+		}
+	}
 }

@@ -113,6 +113,26 @@ func (q cpuQuery) expand(c *libvirtxml.DomainCPU) (*libvirtxml.DomainCPU, error)
 	return out, out.Unmarshal(text)
 }
 
+// ownProcessor returns the host's own processor, with all of its features listed.
+func (q cpuQuery) ownProcessor() (*libvirtxml.DomainCPU, error) {
+	own, _, err := q.capabilities()
+	if err != nil {
+		return nil, err
+	}
+	return q.expand(own)
+}
+
+// hasFeatures reports whether the host's own processor has all features that the XML of another ownProcessor requires.
+func (q cpuQuery) hasFeatures(cpu string) bool {
+	var theirs libvirtxml.DomainCPU
+	own, err := q.ownProcessor()
+	if err != nil || theirs.Unmarshal(cpu) != nil {
+		return false
+	}
+	has := required(own)
+	return !slices.ContainsFunc(required(&theirs), func(name string) bool { return !slices.Contains(has, name) })
+}
+
 // Processor implements hypervisor.CPUModeler. On arm64, KVM gives guests only the host's own processor.
 func (d *Driver) Processor(ctx context.Context, a hypervisor.Accel) (hypervisor.Processor, error) {
 	if d.opt.Host.Arch == cpuarch.ARM64 {
@@ -197,11 +217,7 @@ func (d *Driver) guestCPU(l *golibvirt.Libvirt, dom golibvirt.Domain) (string, e
 	if isNamed(def.CPU) {
 		return forComparison(def.CPU)
 	}
-	q := d.cpuQuery(l, def.Type)
-	own, _, err := q.capabilities()
-	if err == nil {
-		own, err = q.expand(own)
-	}
+	own, err := d.cpuQuery(l, def.Type).ownProcessor()
 	if err != nil {
 		return "", err
 	}
@@ -235,6 +251,11 @@ func (d *Driver) compareCPU(ctx context.Context, spec hypervisor.Spec, cpu strin
 	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) error {
 		q := d.cpuQuery(l, virtType(spec.Accel))
 		_, err := l.ConnectCompareHypervisorCPU(q.emulator, q.arch, q.machine, q.virtType, cpu, uint32(golibvirt.ConnectCompareCPUFailIncompatible))
+		// For a guest with its host's own processor, the model is only libvirt's closest name. Its definition differs
+		// between versions, and must not keep the guest from a host that has all of the listed features.
+		if hasCode(err, golibvirt.ErrCPUIncompatible) && spec.CPUModel.Name == "" && q.hasFeatures(cpu) {
+			return nil
+		}
 		return err
 	})
 	refusal, refused := errors.AsType[golibvirt.Error](err)

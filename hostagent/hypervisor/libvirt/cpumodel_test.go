@@ -110,6 +110,22 @@ func TestOwnProcessorIsCompared(t *testing.T) {
 	}
 }
 
+// TestOwnProcessorIsComparedByItsFeatures: the name that the source's libvirt gave to its processor does not decide.
+func TestOwnProcessorIsComparedByItsFeatures(t *testing.T) {
+	r := newRig(t, Options{})
+	for feature, want := range map[string]error{"sse2": nil, "avx512f": hypervisor.ErrCPU} {
+		c := customCPU("Skylake-Server") // which the emulator cannot run
+		c.Features = []libvirtxml.DomainCPUFeature{{Policy: "require", Name: feature}}
+		text, err := forComparison(c)
+		if err == nil {
+			err = r.compareCPU(t.Context(), hypervisor.Spec{Accel: hypervisor.TCG}, text)
+		}
+		if !errors.Is(err, want) {
+			t.Errorf("a guest with %s: %v, want %v", feature, err, want)
+		}
+	}
+}
+
 // TestWhatTheGuestGotIsCompared: libvirt's definition of core2duo has vme, which the emulator lacks. The guest never had
 // that feature, so it must not block a migration.
 func TestWhatTheGuestGotIsCompared(t *testing.T) {

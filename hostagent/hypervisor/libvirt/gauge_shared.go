@@ -9,15 +9,15 @@ import (
 	"github.com/micacloud/mica/hostagent/topology"
 )
 
-// sharedLoad limits a host's load to what ordinary guests can use. Otherwise idle dedicated cores would hide an overload,
-// and unused huge pages would look like one.
+// sharedLoad limits a host's load to what ordinary guests can use. Otherwise idle dedicated cores, or a board's other
+// kind of core, would hide an overload, and unused huge pages would look like one.
 func sharedLoad(root fs.FS, load hypervisor.LoadCounters, host topology.Host) (hypervisor.LoadCounters, error) {
 	load.MemoryKiB = max(load.MemoryKiB-int64(host.HugeMiB())<<10, load.AvailableKiB, 1)
-	if len(host.Dedicated) == 0 {
+	shared := host.Shared(nil)
+	if len(shared) == 0 || len(shared) == load.CPUs { // the topology is unknown, or guests use all CPUs
 		return load, nil
 	}
 	stat, err := fs.ReadFile(root, "proc/stat")
-	shared := host.Shared(nil)
 	load.CPUs, load.Busy, load.Idle = len(shared), 0, 0
 	for _, cpu := range shared {
 		t := fieldsAfter(string(stat), fmt.Sprintf("cpu%d ", cpu)) // the columns of readLoad
