@@ -104,7 +104,8 @@ func (s *snapshots) ready(b *agentpb.Boot) error {
 		s.mu.Lock()
 		begun := s.begun[x.Id]
 		s.mu.Unlock()
-		if !begun && hasVolume(b, x.VolumeId) && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
+		writable := hasVolume(b, x.VolumeId) && !s.a.set.Volume(x.VolumeId).GetCd()
+		if !begun && writable && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			s.loop.Hint(i.Key)
 			waits = boot.ErrNotYet
 		}

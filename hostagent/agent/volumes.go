@@ -122,7 +122,9 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	if err != nil {
 		return none, err
 	}
-	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && want.ImageDigest != "" { // a boot fetches only its root's image
+	// A boot fetches only its root's image. A volume that is in Ceph already needs none.
+	needsImage := want.ImageDigest != "" && (!want.Exists || !v.a.cfg.Images.InCeph(want.Id))
+	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && needsImage {
 		if err := v.origin(ctx, want); err != nil {
 			return none, err
 		}

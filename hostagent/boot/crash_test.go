@@ -34,6 +34,21 @@ func diskStory() []*agentpb.Boot {
 	}
 }
 
+// cdStory inserts, replaces, moves and ejects CDs.
+func cdStory() []*agentpb.Boot {
+	cds := func(b *agentpb.Boot, numbers ...int) *agentpb.Boot {
+		for n, d := range disked(b, numbers...).Disks {
+			d.Device = fmt.Sprint("/dev/sr", n)
+		}
+		return b
+	}
+	return []*agentpb.Boot{
+		cds(boot(1, running), 1), cds(boot(1, running), 1, 2), detachingDisk(cds(boot(1, running), 1, 2), agentpb.Interface_ASKED),
+		cds(boot(1, running), 3, 2), cds(boot(1, running), 4, 1), cds(boot(2, running), 1),
+		detachingDisk(cds(boot(2, running), 1), agentpb.Interface_FORCED), boot(2, destroyed),
+	}
+}
+
 // detachingDisk has an assignment ask the guest for its first disk.
 func detachingDisk(b *agentpb.Boot, how agentpb.Interface_Detach) *agentpb.Boot {
 	b.Disks[0].Detach = how
@@ -51,7 +66,7 @@ func tell(w *world, story []*agentpb.Boot) ([]string, error) {
 		g := w.guest()
 		line := fmt.Sprintf("epoch %d phase %d cause %q", s.GetEpoch(), s.GetPhase(), s.GetCause())
 		if g != nil {
-			line += fmt.Sprintf("; guest epoch %d %v %v, disks %v, taps %v; %s", g.Epoch, g.State, g.NICs, g.Disks, w.taps, attachments(s))
+			line += fmt.Sprintf("; guest epoch %d %v %v, disks %v, CDs %v, taps %v; %s", g.Epoch, g.State, g.NICs, g.Disks, w.media, w.taps, attachments(s))
 		}
 		if err := w.falselyTold(b, s); err != nil {
 			return so, fmt.Errorf("line %d: %w", i, err)
@@ -66,6 +81,7 @@ func tell(w *world, story []*agentpb.Boot) ([]string, error) {
 func TestACrashAtAnyPointEndsInTheSamePlace(t *testing.T) {
 	t.Run("interfaces", func(t *testing.T) { crashes(t, story(), 80, false) })
 	t.Run("disks", func(t *testing.T) { crashes(t, diskStory(), 50, false) })
+	t.Run("CDs", func(t *testing.T) { crashes(t, cdStory(), 50, false) })
 	t.Run("simulated host", func(t *testing.T) { crashes(t, diskStory(), 50, true) })
 }
 

@@ -36,6 +36,8 @@ type world struct {
 	// hookRestart, if set, is called after the agent was ended and restarted.
 	hookRestart func()
 
+	media map[string]string // the volume that was last put into each CD drive
+
 	simulated bool // its records are a simulated host's
 
 	run  int  // of the host
@@ -58,7 +60,7 @@ type world struct {
 type crash struct{}
 
 func newWorld(dir string) *world {
-	w := &world{dir: dir, now: time.Unix(1e9, 0), taps: map[string]TapState{}, ran: map[int64]bool{}, crashIn: -1}
+	w := &world{dir: dir, now: time.Unix(1e9, 0), taps: map[string]TapState{}, media: map[string]string{}, ran: map[int64]bool{}, crashIn: -1}
 	w.hyp, _ = sim.New(sim.Options{Now: func() time.Time { return w.now }})
 	w.restart()
 	return w
@@ -159,6 +161,14 @@ func (w *world) guest() *hypervisor.Guest {
 	return &g[0]
 }
 
+// cd is how far the guest has a volume as the CD in a drive.
+func (w *world) cd(drive, volume string) hypervisor.DeviceState {
+	if g := w.guest(); g != nil && w.media[drive] == volume {
+		return g.Disks[drive]
+	}
+	return hypervisor.Gone
+}
+
 // disk is how far the guest has a volume.
 func (w *world) disk(volume string) hypervisor.DeviceState {
 	if g := w.guest(); g != nil {
@@ -185,7 +195,8 @@ func (w *world) Image(context.Context, string) error {
 }
 
 func (w *world) Volume(_ context.Context, volume string) (hypervisor.Disk, error) {
-	return hypervisor.Disk{Format: "qcow2"}, w.effect(func() error { return errors.Join(w.volumeErr, w.diskErrs[volume]) })
+	// The simulated hypervisor checks that a Path exists, so the passphrase tells which volume a CD is.
+	return hypervisor.Disk{Format: "qcow2", Passphrase: hypervisor.Passphrase(volume)}, w.effect(func() error { return errors.Join(w.volumeErr, w.diskErrs[volume]) })
 }
 
 func (w *world) Shape(volume string) hypervisor.Shape { return w.shapes[volume] }
@@ -272,6 +283,11 @@ func (h watchedHyp) Start(ctx context.Context, s hypervisor.Spec) error {
 				h.w.violated("started without tap %s in the host's namespace", n.Tap)
 			}
 		}
+		for _, d := range s.Disks {
+			if d.IsCD() && !active {
+				h.w.media[d.Serial] = string(d.Passphrase)
+			}
+		}
 		err := h.Hypervisor.Start(ctx, s)
 		h.w.highest = max(h.w.highest, s.Epoch)
 		return err
@@ -324,6 +340,9 @@ func (h watchedHyp) Plug(ctx context.Context, id string, epoch int64, d hypervis
 func (h watchedHyp) plugDisk(ctx context.Context, id string, epoch int64, d hypervisor.Disk, want hypervisor.DeviceState) error {
 	if g := h.w.guest(); want == hypervisor.Up && d.Format == "" && (g == nil || g.Disks[d.Serial] == hypervisor.Gone) {
 		h.w.violated("%s was plugged without its file", d.Serial)
+	}
+	if g := h.w.guest(); d.IsCD() && want == hypervisor.Up && g != nil && g.Disks[d.Serial] == hypervisor.Gone {
+		h.w.media[d.Serial] = string(d.Passphrase)
 	}
 	return h.Hypervisor.Plug(ctx, id, epoch, d, want)
 }
@@ -386,7 +405,11 @@ func (w *world) falselyTold(b *agentpb.Boot, s *agentpb.BootStatus) error {
 			}
 		}
 		for _, d := range b.Disks {
-			if at := w.disk(d.VolumeId); d.Attachment == a.Id && (at == hypervisor.Up) != (a.State == agentpb.AttachmentStatus_ATTACHED) {
+			at := w.disk(d.VolumeId)
+			if drive := cdDrives[d.Device]; drive != "" {
+				at = w.cd(drive, d.VolumeId)
+			}
+			if d.Attachment == a.Id && (at == hypervisor.Up) != (a.State == agentpb.AttachmentStatus_ATTACHED) {
 				return fmt.Errorf("%s is reported as %v: the guest has it %v", d.VolumeId, a.State, at)
 			}
 		}

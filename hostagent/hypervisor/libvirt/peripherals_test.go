@@ -124,3 +124,26 @@ func TestSCSIDrivesAreTargets(t *testing.T) {
 		}
 	}
 }
+
+// An encrypted CD in Ceph has both of its secrets in the drive, and an ejected CD leaves neither behind.
+func TestAnEncryptedCDInCeph(t *testing.T) {
+	spec := withPeripherals(goldenSpecs()["tcg"], 0)
+	cd := &spec.Disks[1]
+	cd.Path, cd.Format, cd.Passphrase, cd.Ceph = "pool/vol-1", "raw", "secret", &hypervisor.Ceph{Config: "/etc/ceph/ceph.conf", User: "mica", Key: "key"}
+	disks := parsedDomain(t, spec).Devices.Disks
+	drive := disks[len(disks)-1]
+	if s := drive.Source; isEmptyDrive(drive) || s.Network.Name != cd.Path || s.Network.Auth == nil || s.Encryption == nil || drive.ReadOnly == nil {
+		t.Fatalf("the drive is %+v", drive)
+	}
+	if text, err := new(withMedium(drive, hypervisor.Disk{})).Marshal(); err != nil || strings.Contains(text, "secret") || strings.Contains(text, "source") {
+		t.Errorf("the empty drive is %s, %v", text, err)
+	}
+	guest := hypervisor.Guest{}
+	text, err := DomainXML("mica", spec)
+	if err == nil {
+		err = readParts(text, &guest)
+	}
+	if err != nil || guest.Disks[cd.Serial] != hypervisor.Up || guest.Disks[hypervisor.CDSerials[0]] != hypervisor.Gone {
+		t.Errorf("the guest has %v, %v", guest.Disks, err)
+	}
+}
