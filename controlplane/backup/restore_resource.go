@@ -67,6 +67,9 @@ func (s *Service) Restore(ctx context.Context, in Request) (*Restored, error) {
 	if err != nil {
 		return nil, err
 	}
+	if in.InPlace && src.instance != nil {
+		omitEjected(s.DB.Stale(), src, out)
+	}
 	for n, v := range src.volumes {
 		out.Volumes = append(out.Volumes, RestoredOne{Original: v.ID, Snapshot: src.snapshots[n].ID})
 	}
@@ -164,6 +167,18 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 
 func hasRoot(r store.Reader, i *model.Instance) bool {
 	return i != nil && i.Effective() != model.WantTerminated && store.Volumes.Get(r, i.RootVolume) != nil
+}
+
+// omitEjected leaves out the CDs that an instance no longer has. Ejecting usually deletes a CD's volume, and that must not
+// prevent a restore of the instance's disks.
+func omitEjected(r store.Reader, src *source, out *Restored) {
+	for n := len(src.volumes) - 1; n > 0; n-- {
+		then := src.volumes[n]
+		if now := store.Volumes.Get(r, then.ID); then.IsCD() && (now == nil || now.Instance != src.instance.ID) {
+			src.volumes, src.snapshots = slices.Delete(src.volumes, n, n+1), slices.Delete(src.snapshots, n, n+1)
+			out.Notes = append(out.Notes, fmt.Sprintf("the CD %s was ejected after the backup, and is not restored", then.ID))
+		}
+	}
 }
 
 // stillThere refuses snapshots that have expired since they were read.

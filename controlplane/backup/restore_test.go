@@ -231,6 +231,34 @@ func TestAnInstanceIsRestoredInPlace(t *testing.T) {
 	})
 }
 
+func TestAnEjectedCDDoesNotPreventARestoreInPlace(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		instance, root, cd := c.addInstance(c.firstHost().ID)
+		c.change(func(tx *store.Tx) error {
+			return edit(tx, store.Volumes, cd, func(v *model.Volume) { v.Device = model.CDDevices[0] })
+		})
+		c.on(Settings{})
+		want := maps.Clone(c.disks)
+		c.stopInstance(instance)
+		in := Request{ID: instance, InPlace: true, Discard: true}
+		out, err := c.restore(in)
+		c.must(err)
+		if c.wantDisks(want); len(out.Volumes) != 2 {
+			t.Errorf("with the CD in its drive: %+v", out)
+		}
+
+		c.change(func(tx *store.Tx) error {
+			return errors.Join(lifecycle.DetachVolume(tx, store.Volumes.Get(tx, cd), false), lifecycle.DeleteVolume(tx, store.Volumes.Get(tx, cd)))
+		})
+		c.write(root, 0)
+		out, err = c.restore(in)
+		c.must(err)
+		if len(out.Volumes) != 1 || len(out.Notes) != 1 || !bytes.Equal(c.disks[root], want[root]) {
+			t.Errorf("without the CD: %+v", out)
+		}
+	})
+}
+
 func TestADeletedVolumeIsRestoredAsACopy(t *testing.T) {
 	simulated(t, func(t *testing.T, c *cloud) {
 		volume := c.addVolume(c.firstHost().ID)
