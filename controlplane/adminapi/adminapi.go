@@ -230,6 +230,9 @@ func (a *API) addImage(r *http.Request) (any, error) {
 	var id string
 	err = a.DB.Update(r.Context(), store.Meta{Action: "RegisterImage", Actor: "operator"}, func(tx *store.Tx) (err error) {
 		id, err = a.RegisterImage(tx, in)
+		if image := store.Images.Get(tx, id); image != nil {
+			in.ISO = image.ISO // the same file may have been imported as a disk before
+		}
 		return err
 	})
 	return map[string]any{"image_id": id, "image": in}, err

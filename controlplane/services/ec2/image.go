@@ -76,6 +76,9 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	for i := range store.Images.By(tx, "name", store.Key(in.Owner.Account, in.Owner.Region, in.Name)) {
 		switch {
 		case i.State != imageAvailable && i.State != lifecycle.ImagePending:
+		case in.Digest != "" && i.Digest == in.Digest && i.ISO && !in.ISO:
+			return nil, apierr.New("InvalidAMIName.Duplicate",
+				"AMI name %s is already in use by AMI %s, which has this file as a CD. Choose another name to import it as a disk.", in.Name, i.ID)
 		case in.Digest != "" && i.Digest == in.Digest, in.Source != "" && i.Source == in.Source:
 			return i, nil
 		default:

@@ -76,7 +76,7 @@ func noCDDrives(zones []string) error {
 		strings.Join(zones, ", "))
 }
 
-// checkInsert refuses a CD for a guest that booted without drives.
+// checkInsert refuses a CD for a guest that booted without drives, and for an instance that could then start on no host.
 func checkInsert(c *action.Call, i *model.Instance, device string) error {
 	if !model.IsCDDevice(device) {
 		return nil
@@ -88,8 +88,23 @@ func checkInsert(c *action.Call, i *model.Instance, device string) error {
 		return apierr.New("IncorrectInstanceState",
 			"The instance '%s' was started without CD drives. Stop it without hibernation, insert the CD, and start it again. "+
 				"It then keeps its drives.", i.ID)
+	} else if !booted && !canStartWithDrives(c, i) {
+		return noCDDrives([]string{i.Zone})
 	}
 	return nil
+}
+
+// canStartWithDrives reports whether a stopped instance's volumes can be on a host that provides CD drives. An instance keeps
+// its drives after the CD is ejected, so it could otherwise not start until a host is upgraded.
+func canStartWithDrives(r store.Reader, i *model.Instance) bool {
+	choices := lifecycle.HostsToStart(r, i)
+	hosts := choices[len(choices)-1]
+	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+		if slices.Contains(h.Features, model.FeaturePeripherals) && (hosts == nil || slices.Contains(hosts, h.ID)) {
+			return true
+		}
+	}
+	return false
 }
 
 // checkUnplug refuses to detach a SATA disk from a running guest, because QEMU cannot remove it.

@@ -176,3 +176,32 @@ func TestOnlyHotpluggedDisksAndCDsLeaveACompatibleGuest(t *testing.T) {
 	ok[gen.VolumeAttachment](c, "DetachVolume", "VolumeId", virtio)
 	ok[gen.VolumeAttachment](c, "DetachVolume", "VolumeId", cd)
 }
+
+func TestACDIsRefusedWhereNoHostHasDrives(t *testing.T) {
+	c := newCloud(t)
+	id := c.stopped()
+	c.fails("Unsupported", "needs CD drives", "AttachVolume", c.attachParams(id, "/dev/sr0")...)
+	c.givesPeripherals()
+	ok[gen.VolumeAttachment](c, "AttachVolume", c.attachParams(id, "/dev/sr0")...)
+	ok[gen.StartInstancesResult](c, "StartInstances", "InstanceId.1", id)
+	c.wantPeripherals(id, model.Peripherals{CDDrives: true})
+}
+
+func TestAHybridISOThatIsImportedAgain(t *testing.T) {
+	c := newCloud(t)
+	again := func(name string, iso bool) (string, error) {
+		return c.register(ec2.LocalImage{Owner: model.Owned{Account: me, Region: region}, Name: name, Digest: strings.Repeat("d", 64), VirtualBytes: 3 << 29, ISO: iso})
+	}
+	c.iso()
+	if id, err := again("installer", false); err == nil || !strings.Contains(err.Error(), "as a CD") {
+		t.Errorf("importing it as a disk returned %q, %v", id, err)
+	}
+	// The previous release imported it as a disk. That image stays a disk.
+	disk, err := again("live", false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if id, err := again("live", true); id != disk || err != nil || c.layout(disk) != "/dev/xvda:2*" {
+		t.Errorf("importing it again returned %q, %v, and the image has %s", id, err, c.layout(disk))
+	}
+}
