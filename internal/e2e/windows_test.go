@@ -43,10 +43,18 @@ func windowsOVA(t *testing.T, system string) string {
 	t.Helper()
 	testkit.NeedProgram(t, "qemu-img", "tar")
 	dir := t.TempDir()
-	build := exec.Command("sh", "-ec", `printf %s "$1" > server.ovf; printf %s "$2" > data.raw; truncate -s 4M data.raw
+	data := make([]byte, 4<<20)
+	copy(data, dataDiskText)
+	// One partition, because the guest waits for /dev/sda1, and Linux may name either disk sda.
+	copy(data[446:], "\x00\x00\x00\x00\x83\x00\x00\x00\x00\x08\x00\x00\x00\x08\x00\x00")
+	copy(data[510:], "\x55\xaa")
+	if err := os.WriteFile(filepath.Join(dir, "data.raw"), data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	build := exec.Command("sh", "-ec", `printf %s "$1" > server.ovf
 		qemu-img convert -f raw -O vmdk -o subformat=streamOptimized data.raw data.vmdk
 		qemu-img convert -f qcow2 -O vmdk -o subformat=streamOptimized "$0" system.vmdk
-		tar -cf server.ova server.ovf data.vmdk system.vmdk`, system, twoDisks, dataDiskText)
+		tar -cf server.ova server.ovf data.vmdk system.vmdk`, system, twoDisks)
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
@@ -121,15 +129,16 @@ func TestAWindowsOVAWithTwoDisks(t *testing.T) {
 
 	const password = "correct-horse-7"
 	key, keyFile := m.createRSAKey(t)
-	script := UserData(fmt.Sprintf(`echo "second disk: $(head -c %d /dev/sdb)"; [ "$(cat /disk/boots)" != 1 ] || printf %%s '%s'`,
-		len(dataDiskText), passwordBlock(t, &key.PublicKey, password)))
+	script := UserData(fmt.Sprintf(`on_port() { until ls -l /sys/block | grep -q "/ata$1/"; do sleep 1; done; ls -l /sys/block | sed -n "s,.*/ata$1/.*/,,p"; }
+		echo "first disk: $(($(cat /sys/block/$(on_port 1)/size) * 512)), second disk: $(head -c %d /dev/$(on_port 2))"
+		printf %%s '%s'`, len(dataDiskText), passwordBlock(t, &key.PublicKey, password)))
 	var id string
 	for n, image := range images {
 		mac := fmt.Sprintf("00:50:56:00:00:%02x", n)
 		id = m.Run("--image-id", image, "--instance-type", "t3.nano", "--key-name", "windows", "--user-data", script,
 			"--cpu-options", "CoreCount=1,ThreadsPerCore=1",
 			"--tag-specifications", "ResourceType=network-interface,Tags=[{Key=mica:mac,Value="+mac+"}]")
-		m.WaitConsole(id, `(?s)disk=/dev/sda nic=e1000e.*mac `+mac+`.*second disk: `+dataDiskText, 8*patience)
+		m.WaitConsole(id, `(?s)nic=e1000e.*mac `+mac+`.*first disk: 8589934592, second disk: `+dataDiskText, 8*patience)
 	}
 	decrypted := func() string {
 		return m.query("PasswordData", "ec2", "get-password-data", "--instance-id", id, "--priv-launch-key", keyFile)
@@ -140,6 +149,7 @@ func TestAWindowsOVAWithTwoDisks(t *testing.T) {
 
 	m.MustAWS(nil, "ec2", "stop-instances", "--instance-ids", id, "--force")
 	m.WaitState(id, "stopped")
+	m.must("ModifyInstanceAttribute", "InstanceId", id, "UserData.Value", base64.StdEncoding.EncodeToString([]byte(UserData("true"))))
 	logs, _ := filepath.Glob(filepath.Join(m.Dir, "data", "instances", id, "console.log*"))
 	for _, log := range logs {
 		_ = os.Remove(log)

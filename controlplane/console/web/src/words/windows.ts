@@ -1,8 +1,8 @@
 /** Texts for Windows images and instances. */
 export const windowsWords = {
   platform: "Operating system",
-  platformHelp: "Windows gets SATA disks and an Intel network card, because it has no virtio drivers.",
-  platforms: [{ value: "detect", label: "Linux or other, unless an OVA says Windows" }, { value: "Windows", label: "Windows" }, { value: "Linux", label: "Linux or other" }],
+  platformHelp: "Automatic uses what an OVA says, and Linux for any other file. Choose Windows for its ISO or disk.",
+  platforms: [{ value: "detect", label: "Automatic" }, { value: "Windows", label: "Windows" }, { value: "Linux", label: "Linux or other" }],
   remoteDesktop: (address: string) => `To use Remote Desktop, open TCP port 3389 for your own address and connect to ${address}.`,
 
   getPassword: "Get Windows password",

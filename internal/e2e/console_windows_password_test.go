@@ -7,11 +7,11 @@ import (
 	"encoding/pem"
 	"os"
 	"path/filepath"
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/chromedp/chromedp"
-	"golang.org/x/crypto/ssh"
+	gossh "golang.org/x/crypto/ssh"
 
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/internal/guestimg"
@@ -22,7 +22,7 @@ import (
 func (m *Mica) printsOnConsole(t *testing.T, id, text string) {
 	t.Helper()
 	m.Stop()
-	disk, err := simdisk.OpenHost(filepath.Join(m.Dir, "data"))
+	disk, err := simdisk.OpenHost(filepath.Join(m.Dir, "data", "sim", "sim-001"))
 	if err == nil {
 		err = disk.Write(simdisk.Consoles+id, []byte(text))
 	}
@@ -32,7 +32,7 @@ func (m *Mica) printsOnConsole(t *testing.T, id, text string) {
 	m.Up()
 	testkit.Wait(t, patience, "the password", func() bool {
 		b, err := m.Call("GetPasswordData", "InstanceId", id)
-		return err == nil && strings.Contains(string(b), "=</passwordData>")
+		return err == nil && regexp.MustCompile(`<passwordData>[^<]`).Match(b)
 	})
 }
 
@@ -50,7 +50,7 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	m.checkCommand(true, []string{"launch", image, "desk"}, "id_rsa was created", "mica password desk")
 	keyFile := filepath.Join(m.Dir, ".ssh", "id_rsa")
 	text, _ := os.ReadFile(keyFile)
-	parsed, err := ssh.ParseRawPrivateKey(text)
+	parsed, err := gossh.ParseRawPrivateKey(text)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	locked, _ := ssh.MarshalPrivateKeyWithPassphrase(key, "", []byte("secret"))
+	locked, _ := gossh.MarshalPrivateKeyWithPassphrase(key, "", []byte("secret"))
 	for file, reason := range map[string]string{
 		writePEM(t, &pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(other)}): "cannot decrypt",
 		writePEM(t, locked):                        "has a passphrase",
