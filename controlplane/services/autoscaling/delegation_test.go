@@ -234,3 +234,26 @@ func TestSpotInstancesStayOutOfWarmPools(t *testing.T) {
 	s.play("SetDesiredCapacity DesiredCapacity=0")
 	s.play("is spot=0 $1=0")
 }
+
+// A group sets its tags as the account's root, so they would give a device to a user who may not ask for it.
+func TestAGroupDoesNotPropagateDevices(t *testing.T) {
+	s := newScenario(t)
+	s.play("group 0 2")
+	_, err := s.call("autoscaling", "CreateOrUpdateTags",
+		"Tags.member.1.ResourceId=web&Tags.member.1.Key=mica:devices&Tags.member.1.Value=zigbee&Tags.member.1.PropagateAtLaunch=true")
+	if err == nil || !strings.Contains(err.Error(), "cannot propagate") {
+		t.Errorf("tagging the group: %v", err)
+	}
+	s.update(func(tx *store.Tx) error { // an earlier release accepted the tag
+		g := *s.stored()
+		g.Tags = []model.ScalingTag{{Key: model.TagDevices, Value: "zigbee", Propagate: true}}
+		return store.ScalingGroups.Put(tx, &g)
+	})
+	s.play("SetDesiredCapacity DesiredCapacity=1")
+	s.play("is made=1")
+	for i := range store.Instances.List(s.db.Stale()) {
+		if names := model.DevicesInTag(i.Tags); len(names) > 0 {
+			t.Errorf("the member asks for the devices %v", names)
+		}
+	}
+}

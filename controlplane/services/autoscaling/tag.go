@@ -32,10 +32,11 @@ func groupTags(c *action.Call, resource arn.ARN) model.Tags {
 	return tags
 }
 
-// propagatedTags returns the tags that a group gives its new instances.
+// propagatedTags returns the tags that a group gives its new instances. The group sets them as the account's root, so they
+// must not ask for devices: that would bypass a policy that denies the user that tag.
 func propagatedTags(g *model.ScalingGroup) (out []*gen.Tag) {
 	for _, t := range g.Tags {
-		if t.Propagate {
+		if t.Propagate && t.Key != model.TagDevices {
 			out = append(out, &gen.Tag{Key: &t.Key, Value: &t.Value})
 		}
 	}
@@ -98,6 +99,8 @@ func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]m
 			return nil, invalid("The tag %s specifies a different resource, %s.", apierr.Clip(key), apierr.Clip(*t.ResourceId))
 		case t.ResourceType != nil && *t.ResourceType != "auto-scaling-group":
 			return nil, invalid("Invalid resource type %s. The only valid value is auto-scaling-group.", apierr.Clip(*t.ResourceType))
+		case key == model.TagDevices && ptr.Val(t.PropagateAtLaunch):
+			return nil, invalid("A group cannot propagate the tag %s. Set the tag in the group's launch template instead.", key)
 		}
 		if err := tagRule.Check(key, value); err != nil {
 			return nil, err
