@@ -1,8 +1,12 @@
 package hostdev
 
 import (
+	"errors"
 	"net"
+	"os"
+	"path/filepath"
 	"strings"
+	"syscall"
 )
 
 // link is a network interface of the host that belongs to a device.
@@ -19,7 +23,22 @@ func (l Linux) links() ([]link, error) {
 			out = append(out, link{name: e.name, dir: e.dir, use: l.linkUse(e)})
 		}
 	}
+	for _, bus := range []string{"pci", "usb", "virtio"} {
+		devices, busErr := l.entries("sys/bus/" + bus + "/devices")
+		err = errors.Join(err, busErr)
+		for _, e := range devices {
+			if hasHiddenLink(e.dir) {
+				out = append(out, link{name: "of " + e.name, dir: e.dir, use: "is in another network namespace"})
+			}
+		}
+	}
 	return out, err
+}
+
+// hasHiddenLink reports whether a device has a network interface in another namespace. sysfs then shows an empty directory.
+func hasHiddenLink(dir string) bool {
+	links, err := os.ReadDir(filepath.Join(dir, "net"))
+	return err == nil && len(links) == 0
 }
 
 func (l Linux) linkUse(e entry) string {
@@ -27,7 +46,8 @@ func (l Linux) linkUse(e entry) string {
 		return "carries " + text(strings.TrimPrefix(upper[0], "upper_"))
 	}
 	// PPPoE, and a DHCP client that is still waiting, use an interface that has no address.
-	if read(e.dir, "operstate") == "up" {
+	// The flag also covers an uplink that has lost its carrier, and drivers whose state is always "unknown".
+	if read(e.dir, "operstate") == "up" || readInt(0, e.dir, "flags")&syscall.IFF_UP != 0 {
 		return "is up"
 	}
 	list := l.addresses

@@ -233,12 +233,19 @@ func attachedDisk(dir string, more ...string) []string {
 
 func TestOtherRefusals(t *testing.T) {
 	const down, vga = "$NIC/operstate = down", "$CARD.1/boot_vga = 1"
+	hiddenUSBLink := []string{"$USB/1-1/1-1:1.0/net/", "sys/bus/usb/devices/1-1:1.0 -> /$USB/1-1/1-1:1.0"}
 	for _, c := range []struct {
 		id      string
 		changes []string
 		want    string // empty: not refused
 	}{
 		{nic, []string{down}, ""},
+		{nic, []string{down, "$NIC/flags = 0x1002"}, ""},
+		{nic, []string{down, "$NIC/flags = 0x1003"}, "enp0s4 is up"}, // its cable is out
+		{nic, []string{"$NIC/operstate = unknown", "$NIC/flags = 0x1003"}, "enp0s4 is up"},
+		{nic, []string{"-$NIC", "sys/bus/virtio/devices/virtio3 -> /sys/devices/pci0000:00/0000:00:04.0/virtio3"}, "another network namespace"},
+		{stick, hiddenUSBLink, "another network namespace"},
+		{xhci, hiddenUSBLink, "another network namespace"},
 		{nic, []string{down, "$NIC/upper_br0/"}, "enp0s4 carries br0"},
 		{card, []string{"$CARD.1/net/"}, "another network namespace"},
 		{card, []string{vga}, "the host's screen"},

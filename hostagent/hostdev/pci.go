@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -139,16 +138,8 @@ func (u *unit) checkGroup(group []function) {
 			u.refuse("the host uses it: %s is the host's screen; to give the screen up, bind it to vfio-pci when the host boots", f.address)
 		case readInt(0, f.dir, "sriov_numvfs") > 0:
 			u.refuse("%s is divided into virtual functions; offer those, or remove them", f.address)
-		case hasHiddenLink(f.dir):
-			u.refuse("the host uses it: the network interface of %s is in another network namespace", f.address)
 		}
 	}
-}
-
-// hasHiddenLink reports whether a function has a network interface in another namespace. sysfs then shows an empty directory.
-func hasHiddenLink(dir string) bool {
-	links, err := os.ReadDir(filepath.Join(dir, "net"))
-	return err == nil && len(links) == 0
 }
 
 // mdevUnits returns the mediated devices that the operator has created.
