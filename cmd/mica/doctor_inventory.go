@@ -26,6 +26,10 @@ func inventoryChecks(cmd *cobra.Command) []doctor.Check {
 	if c.do(ctx, http.MethodGet, "/v1/devices?inventory=true", nil, &all) != nil || len(all) == 0 {
 		return nil
 	}
+	return []doctor.Check{inventoryCheck(all)}
+}
+
+func inventoryCheck(all []adminapi.DeviceView) doctor.Check {
 	var bad []string
 	for _, d := range all {
 		if d.Reason != "" {
@@ -39,5 +43,5 @@ func inventoryChecks(cmd *cobra.Command) []doctor.Check {
 		check.Status, check.Detail = doctor.Warn, strings.Join(bad, "; ")
 		check.Fix = "reconnect the device or its host, or run `mica host device rm HOST DEVICE`"
 	}
-	return []doctor.Check{check}
+	return check
 }

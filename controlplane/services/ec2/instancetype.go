@@ -275,7 +275,7 @@ var offeringFilters = wire.FilterTable[offering]{Fields: map[string]func(offerin
 	"location":      func(o offering) []string { return resource.StringValue(o.location) },
 }}
 
-// describeOfferings says where the types are offered, which depends only on their architecture.
+// describeOfferings says where the types are offered, which depends on their architecture and their devices.
 func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOfferingsRequest) (*gen.DescribeInstanceTypeOfferingsResult, error) {
 	kind := ptr.Or(in.LocationType, "region")
 	locations := map[string][]string{} // by architecture
@@ -297,7 +297,7 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 	if err != nil {
 		return nil, err
 	}
-	rows, next := wire.Take(p, offerings(a.describedTypes(c, nil, in.Filters), locations), offering.key, match)
+	rows, next := wire.Take(p, a.offerings(c, a.describedTypes(c, nil, in.Filters), locations), offering.key, match)
 	to := func(o offering) *gen.InstanceTypeOffering {
 		return &gen.InstanceTypeOffering{InstanceType: &o.kind, LocationType: &kind, Location: &o.location}
 	}
@@ -305,11 +305,14 @@ func (a *API) describeOfferings(c *action.Call, in *gen.DescribeInstanceTypeOffe
 }
 
 // offerings yields all offerings, ascending by key. locations has the locations of each architecture.
-func offerings(types []*InstanceType, locations map[string][]string) iter.Seq[offering] {
+func (a *API) offerings(c *action.Call, types []*InstanceType, locations map[string][]string) iter.Seq[offering] {
 	var all []offering
 	for _, t := range types {
+		withDevices := a.deviceLocations(c, t)
 		for _, l := range locations[t.Arch] {
-			all = append(all, offering{t.Name, l})
+			if len(t.Devices) == 0 || withDevices[l] {
+				all = append(all, offering{t.Name, l})
+			}
 		}
 	}
 	slices.SortFunc(all, func(x, y offering) int { return cmp.Compare(x.key(), y.key()) })

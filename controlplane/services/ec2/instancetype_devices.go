@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -35,6 +37,32 @@ func (t *InstanceType) deviceNeeds() (needs []model.DeviceNeed) {
 		needs = append(needs, model.DeviceNeed{Class: class, Count: t.Devices[class]})
 	}
 	return needs
+}
+
+// deviceLocations returns where in the caller's region one host has all devices of a type: the region, and the names and
+// IDs of zones. Devices that are in use count too, so the result reveals nothing about other accounts.
+func (a *API) deviceLocations(c *action.Call, t *InstanceType) map[string]bool {
+	found := map[string]int{} // by host, how many of the type's devices it has
+	for class, need := range t.Devices {
+		ofClass := map[string]int{}
+		for d := range store.Devices.By(c, "class", class) {
+			if d.Grant == "" && ofClass[d.Host] < need {
+				ofClass[d.Host]++
+				found[d.Host]++
+			}
+		}
+	}
+	locations := map[string]bool{}
+	for id, n := range found {
+		h := store.Hosts.Get(c, id)
+		if n == t.deviceCount() && h != nil && h.Region == c.Region && (h.Arch == archARM) == (t.Arch == archARM) {
+			locations[h.Region], locations[h.Zone] = true, true
+		}
+	}
+	for _, z := range ptr.Val(a.cloud.Region(c.Region)).Zones {
+		locations[z.ID] = locations[z.Name]
+	}
+	return locations
 }
 
 // gpus is the number of GPUs that the type describes.

@@ -1,6 +1,7 @@
 package ec2_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -28,6 +30,8 @@ func deviceCloud(t *testing.T) *cloud {
 types:
 - {name: g4dn.xlarge, vcpus: 2, memory_mib: 1740, devices: {t4: 1}, gpu: {name: T4, manufacturer: NVIDIA, memory_mib: 16384}}
 - {name: g4dn.12xlarge, vcpus: 4, memory_mib: 4096, devices: {t4: 2}, gpu: {name: T4, manufacturer: NVIDIA, memory_mib: 16384}}
+- {name: g4dn.metal, vcpus: 4, memory_mib: 8192, devices: {t4: 3}}
+- {name: z1.large, vcpus: 2, memory_mib: 4096, devices: {zigbee: 1}}
 - {name: f1.large, vcpus: 2, memory_mib: 4096, devices: {fpga: 1}}`)
 	if err != nil {
 		t.Fatal(err)
@@ -80,6 +84,7 @@ func TestDevicesOfAType(t *testing.T) {
 	const small, full = "g4dn.xlarge", "InsufficientInstanceCapacity"
 	c.fails(full, "No host there has a device of the class 'fpga'", "RunInstances", c.launch("InstanceType", "f1.large")...)
 	c.fails(full, "class 't4'", "RunInstances", c.launch("InstanceType", small, "Placement.AvailabilityZone", zoneB)...)
+	c.fails(full, "class 'zigbee'", "RunInstances", c.launch("InstanceType", "z1.large")...) // a type gets no granted device
 	stopped := c.stopped("InstanceType", small)
 	if id := c.running("InstanceType", small); c.devicesOf(id) != c.devicesOf(stopped) {
 		t.Errorf("the account took the clean GPU %s instead of %s", c.devicesOf(id), c.devicesOf(stopped))
@@ -149,6 +154,14 @@ func TestDeviceQuota(t *testing.T) {
 	c := deviceCloud(t)
 	c.update(func(tx *store.Tx) error { return store.Accounts.Put(tx, &model.Account{ID: me, Limited: true}) })
 	c.fails("InstanceLimitExceeded", "limit of 0", "RunInstances", c.launch("InstanceType", "g4dn.xlarge")...)
+	gpu := c.template("gpu", "ImageId", c.image, "InstanceType", "g4dn.xlarge")
+	c.fails("InstanceLimitExceeded", "limit of 0", "RunInstances", "LaunchTemplate.LaunchTemplateId", gpu, "MinCount", "1", "MaxCount", "1")
+	if out := ok[gen.CreateFleetResult](c, "CreateFleet", instantFleet(gpu, "1")...); len(out.Instances) > 0 {
+		t.Error("a fleet got a GPU without a quota")
+	}
+	changed := c.stopped()
+	ok[gen.ModifyInstanceAttributeResult](c, "ModifyInstanceAttribute", "InstanceId", changed, "InstanceType.Value", "g4dn.xlarge")
+	c.fails("InstanceLimitExceeded", "limit of 0", "StartInstances", "InstanceId.1", changed)
 	c.run(deviceTag("zigbee")...)
 	c.update(func(tx *store.Tx) error {
 		return quota.Grant(tx, me, region, &quota.Quota{Name: "devices-per-region"}, 1)
@@ -172,7 +185,7 @@ func TestGpuInfo(t *testing.T) {
 	const both = "g4dn.12xlarge g4dn.xlarge"
 	for requirement, want := range map[string]string{
 		"AcceleratorType.1=gpu": both, "AcceleratorType.1=fpga": "", "AcceleratorName.1=t4": both, "AcceleratorManufacturer.1=amd": "",
-		"AcceleratorCount.Min=2": "g4dn.12xlarge", "AcceleratorCount.Max=0": "f1.large", "AcceleratorTotalMemoryMiB.Min=20000": "g4dn.12xlarge",
+		"AcceleratorCount.Min=2": "g4dn.12xlarge", "AcceleratorCount.Max=0": "f1.large g4dn.metal", "AcceleratorTotalMemoryMiB.Min=20000": "g4dn.12xlarge",
 	} {
 		name, value, _ := strings.Cut(requirement, "=")
 		const q = "InstanceRequirements."
@@ -194,5 +207,94 @@ func TestInvalidDeviceTypes(t *testing.T) {
 		if _, err := typesFrom(t, "types: [{name: g.a, vcpus: 1, memory_mib: 512, "+fields+"}]"); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", fields, err, want)
 		}
+	}
+}
+
+func TestDeviceTypesAreOfferedWhereAHostHasTheDevices(t *testing.T) {
+	c := deviceCloud(t)
+	c.running("InstanceType", "g4dn.12xlarge") // the offerings do not show that the GPUs are in use
+	for kind, where := range map[string]string{"region": region, "availability-zone": zoneA, "availability-zone-id": "euc1-az1"} {
+		out := ok[gen.DescribeInstanceTypeOfferingsResult](c, "DescribeInstanceTypeOfferings", "LocationType", kind,
+			"Filter.1.Name", "instance-type", "Filter.1.Value.1", "g4*", "Filter.1.Value.2", "f1*", "Filter.1.Value.3", "z1*")
+		got := list(out.InstanceTypeOfferings, func(o *gen.InstanceTypeOffering) string { return *o.InstanceType + "@" + *o.Location })
+		if want := "g4dn.12xlarge@" + where + " g4dn.xlarge@" + where; got != want {
+			t.Errorf("by %s the offerings are %q, want %q", kind, got, want)
+		}
+	}
+	if got := c.as(me, "us-east-1").offeredIn("g4dn.xlarge"); got != "" {
+		t.Errorf("another region offers the type in %s", got)
+	}
+}
+
+func TestDevicesRuleOutFastLaunch(t *testing.T) {
+	c := deviceCloud(t)
+	c.fails("UnsupportedOperation", "host devices", "EnableFastLaunch", "ImageId", c.image,
+		"LaunchTemplate.LaunchTemplateId", c.template("gpu", "InstanceType", "g4dn.xlarge"), "LaunchTemplate.Version", "1")
+	ok[gen.EnableFastLaunchResult](c, "EnableFastLaunch", "ImageId", c.image)
+	c.update(func(tx *store.Tx) error {
+		return lifecycle.ReportTemplate(tx, store.FastLaunches.First(tx, "region", region).ID, "")
+	})
+	micro := []string{"InstanceType", "t3.micro"}
+	if c.row(c.run(micro...)).Memory == "" || c.row(c.run(deviceTag("zigbee", micro...)...)).Memory != "" {
+		t.Error("only the instance without a device must continue from the template's memory")
+	}
+}
+
+// Groups choose their types with the same code as fleets.
+func TestRequirementsChooseDevicesOnlyOnRequest(t *testing.T) {
+	const q = fleetOverrides + "1.InstanceRequirements."
+	c := deviceCloud(t)
+	plain := c.template("plain", "ImageId", c.image)
+	fleet := func(more ...string) []string { // only g4dn.xlarge has this size
+		return instantFleet(plain, "1", append(more, q+"VCpuCount.Min", "2", q+"MemoryMiB.Min", "1740", q+"MemoryMiB.Max", "1740")...)
+	}
+	c.fails("InvalidParameterValue", "No instance type", "CreateFleet", fleet()...)
+	if out := ok[gen.CreateFleetResult](c, "CreateFleet", fleet(q+"AcceleratorType.1", "gpu")...); len(out.Instances) != 1 {
+		t.Errorf("a fleet that asks for a GPU launched %d instances", len(out.Instances))
+	}
+}
+
+func TestDevicesWaitForTheUpgrade(t *testing.T) {
+	c := deviceCloud(t)
+	image, host := store.Images.Get(c.db.Stale(), c.image), store.Hosts.Get(c.db.Stale(), "host-a2")
+	replica := store.NewReplica()
+	if err := replica.Apply(1, &store.Entry{Schema: lifecycle.DeviceSchema - 1, Open: true, At: 1}, nil); err != nil {
+		t.Fatal(err)
+	}
+	c.db = store.MemoryOf(replica)
+	c.update(func(tx *store.Tx) error {
+		_, err := lifecycle.AddDevice(tx, host, lifecycle.DeviceOffer{Name: "g1", Class: "t4"})
+		if err == nil || !strings.Contains(err.Error(), store.ErrUpgrading.Error()) {
+			t.Errorf("adding a device: %v", err)
+		}
+		return errors.Join(ec2.EnsureAccountNetwork(tx, me, region, []string{zoneA}), store.Images.Put(tx, image))
+	})
+	for _, with := range [][]string{{"InstanceType", "g4dn.xlarge"}, deviceTag("zigbee")} {
+		if _, _, err := c.raw("RunInstances", c.launch(with...)...); !errors.Is(err, store.ErrUpgrading) {
+			t.Errorf("%v: %v", with, err)
+		}
+	}
+}
+
+// This is the policy of docs/how-to/devices.md.
+func TestAPolicyCanDenyTheDeviceTag(t *testing.T) {
+	root := newPolicyCloud(t)
+	root.Update(func(tx *store.Tx) error {
+		host := lifecycle.Boot(tx, store.Instances.Get(tx, root.Vars["instance"])).Host
+		return store.Devices.Put(tx, &model.Device{ID: model.DeviceID(host, "u"), Host: host, Class: "zigbee", Grant: servicetest.Account})
+	})
+	root.Vars["tag"] = `"Tag":[{"Key":"mica:devices","Value":"zigbee"}]`
+	root.Do(`CreateLaunchTemplate {"LaunchTemplateName":"stick","LaunchTemplateData":{"ImageId":"$image","InstanceType":"t3.nano",
+		"TagSpecification":[{"ResourceType":"instance",$tag}]}}`)
+	user := root.User(allowEverything, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", model.TagDevices))
+	user.Do(`RunInstances {$run,"ImageId":"$image"}`)
+	for _, request := range []string{
+		`CreateTags {"ResourceId":["$instance"],$tag}`,
+		`RunInstances {$run,"ImageId":"$image","TagSpecification":[{"ResourceType":"instance",$tag}]}`,
+		`RunInstances {$run,"LaunchTemplate":{"LaunchTemplateName":"stick"}}`,
+		fleetOf("stick", "on-demand"),
+		strings.TrimSuffix(fleetOf("web", "on-demand"), "}") + `,"Type":"instant","TagSpecification":[{"ResourceType":"instance",$tag}]}`,
+	} {
+		user.Denied("%s", request)
 	}
 }
