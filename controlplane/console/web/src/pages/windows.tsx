@@ -5,7 +5,7 @@ import type { Instance } from "../data/cloud.ts";
 import { decryptPassword } from "../data/windows-password.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import type { Form } from "../parts/form.ts";
-import { Command } from "../parts/parts.tsx";
+import { Copy } from "../parts/parts.tsx";
 import { windowsWords as w } from "../words/windows.ts";
 
 /** A key file has a few KiB. The limit keeps a wrongly chosen disk image out of memory. */
@@ -19,7 +19,7 @@ const passwordForm = (i: Instance): Form => ({
     const data = (await ec2(i.region, "GetPasswordData", { InstanceId: i.id })).text("passwordData");
     if (data === "") throw new Error(w.notYet);
     const password = decryptPassword(data, (await v.file("key")?.slice(0, maxKeyFile).text()) ?? "");
-    work.show(<><p>{w.password}</p><Command text={password} /></>);
+    work.show(<><p>{w.password}</p><p class="row"><code>{password}</code><Copy text={() => password} /></p></>);
   },
 });
 
