@@ -51,18 +51,20 @@ func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 }
 
 // describeISOs makes CDs of the ISO files among the disks of an imported image. An image whose first file is an ISO gets an
-// empty root volume, and the hardware for which installers have drivers.
+// empty root volume, and the hardware for which installers have drivers. Beside a root disk, an ISO stays a disk unless it was
+// imported with the format ISO: the guest may have no driver for a CD drive, and cloud-init reads a seed ISO from a disk too.
 func describeISOs(r store.Reader, i *model.Image) {
-	isISO := func(snapshot string) bool { return store.Snapshots.Get(r, snapshot).Import.ISO }
 	free := slices.DeleteFunc(slices.Clone(model.CDDevices), func(device string) bool {
 		return slices.ContainsFunc(i.Devices, func(d model.ImageDevice) bool { return d.Device == device })
 	})
-	if isISO(i.SnapshotID) {
+	if store.Snapshots.Get(r, i.SnapshotID).Import.ISO {
 		i.ISO, i.Hardware, i.Root = true, model.HardwareCompatible, model.ImageDevice{}
 		free = slices.DeleteFunc(free, func(device string) bool { return device == model.CDDevices[0] })
 	}
 	for n := range i.Devices {
-		if d := &i.Devices[n]; isISO(d.SnapshotID) && !model.IsCDDevice(d.Device) && len(free) > 0 {
+		d := &i.Devices[n]
+		file := store.Snapshots.Get(r, d.SnapshotID).Import
+		if file.ISO && (i.ISO || file.Format == "iso") && !model.IsCDDevice(d.Device) && len(free) > 0 {
 			d.Device, free = free[0], free[1:]
 		}
 	}

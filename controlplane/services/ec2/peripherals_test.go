@@ -130,6 +130,20 @@ func TestISOsAreImportedRegisteredAndCopied(t *testing.T) {
 	}
 }
 
+func TestAnISOBesideARootDiskStaysADisk(t *testing.T) {
+	c := newCloud(t)
+	c.imports()
+	c.givesPeripherals()
+	task := *ok[gen.ImportImageResult](c, "ImportImage", "DiskContainer.1.Url", diskURL, "DiskContainer.2.Url", diskURL,
+		"DiskContainer.3.Url", diskURL, "DiskContainer.3.Format", "ISO").ImportTaskId
+	for n, d := range c.task(task).Disks {
+		c.carries(lifecycle.SnapshotReport{ID: d.Snapshot, State: model.SnapshotCompleted, SizeGiB: 3, ISO: n > 0})
+	}
+	if got := c.layout(c.task(task).Image); got != "/dev/sda1:3* /dev/sdb:3* /dev/sr0:3*" {
+		t.Errorf("a disk, an ISO, and an ISO with its format: %s", got)
+	}
+}
+
 func TestTagsChooseTheHardware(t *testing.T) {
 	c := newCloud(t)
 	c.givesPeripherals()
