@@ -83,13 +83,12 @@ func lanAddCommand() *cobra.Command {
 		if err := admin.do(cmd.Context(), http.MethodPost, adminapi.PathLANs, in, &l); err != nil {
 			return err
 		}
-		if l = admin.awaitLANReports(cmd.Context(), l); wantsJSON(cmd) {
+		l = admin.awaitLANReports(cmd.Context(), l)
+		warnAboutLAN(cmd, l)
+		if wantsJSON(cmd) {
 			return printJSON(cmd, l)
 		}
 		fmt.Fprintln(cmd.OutOrStdout(), l.ARN)
-		for _, line := range slices.Concat(lanProblems(l), lanWarnings(l)) {
-			fmt.Fprintln(cmd.ErrOrStderr(), "Warning:", line)
-		}
 		fmt.Fprintf(cmd.ErrOrStderr(), "%s is usable on %s hosts. Launch an instance on it with `mica launch IMAGE --lan %s`.\n", l.Name, usableHosts(l), l.Name)
 		return nil
 	}
@@ -101,15 +100,32 @@ func (c *adminClient) awaitLANReports(ctx context.Context, l adminapi.LANView) a
 	ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
 	defer cancel()
 	for slices.ContainsFunc(l.Hosts, func(h adminapi.LANHost) bool { return !h.Usable && h.Problem == "" }) {
-		var all []adminapi.LANView
-		if pauseFor(ctx, 100*time.Millisecond) != nil || c.do(ctx, http.MethodGet, adminapi.PathLANs, nil, &all) != nil {
+		if c.rereadLAN(ctx, &l, 100*time.Millisecond) != nil {
 			break
-		}
-		if at := slices.IndexFunc(all, func(x adminapi.LANView) bool { return x.ID == l.ID }); at >= 0 {
-			l = all[at]
 		}
 	}
 	return l
+}
+
+// rereadLAN reads a LAN again after a pause.
+func (c *adminClient) rereadLAN(ctx context.Context, l *adminapi.LANView, pause time.Duration) error {
+	if err := pauseFor(ctx, pause); err != nil {
+		return err
+	}
+	var all []adminapi.LANView
+	if err := c.do(ctx, http.MethodGet, adminapi.PathLANs, nil, &all); err != nil {
+		return err
+	}
+	if at := slices.IndexFunc(all, func(x adminapi.LANView) bool { return x.ID == l.ID }); at >= 0 {
+		*l = all[at]
+	}
+	return nil
+}
+
+func warnAboutLAN(cmd *cobra.Command, l adminapi.LANView) {
+	for _, line := range slices.Concat(lanProblems(l), lanWarnings(l)) {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning:", line)
+	}
 }
 
 func usableHosts(l adminapi.LANView) string {
@@ -189,12 +205,25 @@ func printLANs(cmd *cobra.Command, all []adminapi.LANView) {
 
 func lanPath(name string) string { return adminapi.PathLANs + "/" + url.PathEscape(name) }
 
+// changeLAN applies a change. Unless the change is a revocation, it then prints the hosts' problems and warnings.
 func changeLAN(cmd *cobra.Command, name string, change adminapi.LANChange) error {
 	admin, err := newAdminClient(cmd)
 	if err != nil {
 		return err
 	}
-	return admin.do(cmd.Context(), http.MethodPost, lanPath(name)+"/change", change, nil)
+	var l adminapi.LANView
+	if err := admin.do(cmd.Context(), http.MethodPost, lanPath(name)+"/change", change, &l); err != nil || len(change.Revoke) > 0 {
+		return err
+	}
+	if len(change.Grant) == 0 {
+		// Hosts check a new device at once, but report only a result that differs, so there is no report to wait for.
+		if err := admin.rereadLAN(cmd.Context(), &l, 2*time.Second); err != nil {
+			return fmt.Errorf("the LAN was changed, but its state cannot be read: %w", err)
+		}
+		fmt.Fprintf(cmd.ErrOrStderr(), "%s was changed. A busy host can report later, so check the result with `mica lan ls`.\n", l.Name)
+	}
+	warnAboutLAN(cmd, l)
+	return nil
 }
 
 func lanSetCommand() *cobra.Command {
@@ -285,7 +314,8 @@ func checkLANs(all []adminapi.LANView) []doctor.Check {
 	isolation := doctor.Check{Name: "LAN isolation", Status: doctor.Pass, Detail: "no LAN device leads to the tunnels between hosts"}
 	if len(warnings) > 0 {
 		isolation.Status, isolation.Detail = doctor.Warn, strings.Join(warnings, "; ")
-		isolation.Fix = "move the LAN or the hosts' --underlay to a separate VLAN or device, or grant the LAN only to accounts that you trust"
+		isolation.Fix = "move the LAN or the hosts' --underlay to a separate VLAN or device with rp_filter=1, " +
+			"or grant the LAN only to accounts that you trust"
 	}
 	return []doctor.Check{devices, isolation}
 }

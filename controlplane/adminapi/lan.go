@@ -106,22 +106,22 @@ func lanView(r store.Reader, l *model.LAN) LANView {
 		}
 		out.Accounts = append(out.Accounts, account)
 	}
-	hosts := slices.Collect(store.Hosts.Prefix(r, "zone", store.Key(l.Region, "")))
-	for _, h := range hosts {
+	for h := range store.Hosts.Prefix(r, "zone", store.Key(l.Region, "")) {
 		if device, listed := l.HostDevices[h.ID]; listed {
 			out.HostDevices[h.Name] = cmp.Or(device, NoDevice)
 		}
 		if l.DeviceOn(h) == "" {
 			continue
 		}
-		on := LANHost{ID: h.ID, Name: h.Name, Device: l.DeviceOn(h), Usable: h.Up && lifecycle.HasLAN(h, l), Problem: h.LANs.Problems[l.ID]}
+		on := LANHost{
+			ID: h.ID, Name: h.Name, Device: l.DeviceOn(h), Usable: h.Up && lifecycle.HasLAN(h, l),
+			Problem: h.LANs.Problems[l.ID], Warning: h.LANs.Warnings[l.ID],
+		}
 		switch {
 		case !slices.Contains(h.Features, model.FeatureLAN):
 			on.Problem = "the host runs an older release; upgrade it"
 		case !h.Up:
 			on.Problem = "the host is down"
-		case len(hosts) > 1: // a single host has no tunnels to forge
-			on.Warning = h.LANs.Warnings[l.ID]
 		}
 		out.Hosts = append(out.Hosts, on)
 	}

@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"os"
+	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/vishvananda/netlink"
@@ -25,7 +28,7 @@ func HostLinks() (plan.HostLinks, error) {
 	if err != nil {
 		return nil, err
 	}
-	addresses := map[int][]netip.Prefix{}
+	addresses, rpFilterOfAll := map[int][]netip.Prefix{}, rpFilter("all")
 	for _, a := range all {
 		addresses[a.LinkIndex] = append(addresses[a.LinkIndex], prefixOf(a.IPNet))
 	}
@@ -36,6 +39,7 @@ func HostLinks() (plan.HostLinks, error) {
 			Name: a.Name, Kind: link.Type(), Index: a.Index, MTU: a.MTU, Master: a.MasterIndex, Lower: a.ParentIndex, Ethernet: a.EncapType == "ether",
 			Wireless: link.Type() == "device" && isWireless(a.Name),
 			Up:       a.Flags&net.FlagUp != 0, Carrier: a.RawFlags&unix.IFF_LOWER_UP != 0, Addresses: addresses[a.Index],
+			RPFilter: max(rpFilterOfAll, rpFilter(a.Name)),
 		}
 		if a.NetNsID < 0 { // otherwise the index is one of another namespace
 			l.Parent = a.ParentIndex
@@ -46,6 +50,13 @@ func HostLinks() (plan.HostLinks, error) {
 		out = append(out, l)
 	}
 	return out, nil
+}
+
+// rpFilter returns a device's setting for reverse path filtering, or 0 (off) if it cannot be read.
+func rpFilter(device string) int {
+	text, _ := os.ReadFile("/proc/sys/net/ipv4/conf/" + device + "/rp_filter")
+	value, _ := strconv.Atoi(strings.TrimSpace(string(text)))
+	return value
 }
 
 // isWireless reports whether a device has an 802.11 radio.

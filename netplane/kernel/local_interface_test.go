@@ -264,3 +264,21 @@ func TestLocalInterfaceInAVLAN(t *testing.T) {
 	h.sh(g, "ip neigh flush all")
 	h.awaitPings(g, "203.0.113.1")
 }
+
+func TestLANWarningFollowsTheHostsRPFilter(t *testing.T) {
+	h := newHomeLAN(t)
+	h.sh(h.machine, "ip addr add 198.51.100.5/32 dev lo")
+	for _, c := range []struct {
+		all, device string
+		warns       bool
+	}{{"0", "0", true}, {"0", "1", false}, {"1", "0", false}} {
+		h.sh(h.machine, "sysctl -qw net.ipv4.conf.all.rp_filter="+c.all+" net.ipv4.conf.lan0.rp_filter="+c.device)
+		h.onHost(func() {
+			links, err := kernel.HostLinks()
+			must(t, err)
+			if got := (plan.LAN{Device: "lan0"}).Exposure(links, netip.MustParseAddr("198.51.100.5")); strings.Contains(got, "rp_filter") != c.warns {
+				t.Errorf("%+v: got the warning %q", c, got)
+			}
+		})
+	}
+}

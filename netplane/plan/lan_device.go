@@ -20,6 +20,7 @@ type HostLink struct {
 	Parent     int // index of the device that a VLAN or macvlan device is on
 	Lower      int // like Parent, but it can be an index in another namespace
 	VLAN       int // the ID of a VLAN device
+	RPFilter   int // the rp_filter in effect: 0 is off, 1 is strict and 2 is loose
 	Ethernet   bool
 	Wireless   bool
 	Up         bool
@@ -93,14 +94,27 @@ func (l LAN) Exposure(links HostLinks, underlay netip.Addr) string {
 	}
 	const risk = "could forge the tunnel packets between hosts, and so bypass the security groups of every VPC"
 	sameSubnet := slices.ContainsFunc(device.Addresses, func(p netip.Prefix) bool { return p.Contains(underlay) })
-	if sameSubnet || carrier.Kind == KindMacvlan && carrier.Parent == device.Index {
+	if sameSubnet || carrier.segment() == device.segment() {
 		return fmt.Sprintf("%s is on the cluster's underlay network (%s), so guests on this LAN %s", device.Name, underlay, risk)
 	}
 	if vlan := links.vlanBelow(carrier, device); vlan != 0 && device.Kind == KindBridge {
 		return fmt.Sprintf("the bridge %s is on a trunk that carries the cluster's underlay (%s, VLAN %d), so guests without "+
 			"source/destination checks %s", device.Name, underlay, vlan, risk)
 	}
+	// Linux accepts a packet for any of its addresses on any device. Loose filtering stops that only on a device without addresses.
+	if device.RPFilter == 0 || device.RPFilter == 2 && len(device.Addresses) > 0 {
+		return fmt.Sprintf("the host accepts packets for its underlay address (%s) on %s, because rp_filter is not 1 there, "+
+			"so guests on this LAN %s", underlay, device.Name, risk)
+	}
 	return ""
+}
+
+// segment returns the index of the device that carries a device's untagged frames.
+func (l HostLink) segment() int {
+	if l.Kind == KindMacvlan && l.Parent != 0 {
+		return l.Parent
+	}
+	return l.Index
 }
 
 // vlanBelow returns the ID of the VLAN through which a device, or one of its ports, runs over a bridge or one of that

@@ -28,11 +28,11 @@ func homeServer() plan.HostLinks {
 	}
 	for i := range links {
 		l := &links[i]
-		l.Index, l.MTU, l.Ethernet, l.Up, l.Carrier = i+1, 1500, true, true, true
+		l.Index, l.MTU, l.RPFilter, l.Ethernet, l.Up, l.Carrier = i+1, 1500, 1, true, true, true
 	}
 	links[3].MTU = 9000
 	return append(links, plan.HostLink{Name: "wg0", Index: 20, Up: true, Carrier: true},
-		plan.HostLink{Name: "down0", Index: 21, Ethernet: true}, plan.HostLink{Name: "unplugged0", Index: 22, Ethernet: true, Up: true})
+		plan.HostLink{Name: "down0", Index: 21, RPFilter: 1, Ethernet: true}, plan.HostLink{Name: "unplugged0", Index: 22, RPFilter: 1, Ethernet: true, Up: true})
 }
 
 func TestLANGolden(t *testing.T) {
@@ -103,6 +103,28 @@ func TestLANChecks(t *testing.T) {
 		}
 		if warning := c.lan.Exposure(homeServer(), netip.Addr{}); warning != "" {
 			t.Errorf("%+v without an underlay: %s", c.lan, warning)
+		}
+	}
+}
+
+func TestLANReachesUnderlayThroughAnotherDevice(t *testing.T) {
+	own := []netip.Prefix{prefix("10.2.0.5/24")}
+	for _, c := range []struct {
+		device plan.HostLink
+		vlan   int
+		warns  bool
+	}{
+		{device: plan.HostLink{}, warns: true},
+		{device: plan.HostLink{}, vlan: 20}, // the host has no device in this VLAN
+		{device: plan.HostLink{RPFilter: 2}},
+		{device: plan.HostLink{RPFilter: 2, Addresses: own}, warns: true},
+		{device: plan.HostLink{RPFilter: 1, Addresses: own}},
+		{device: plan.HostLink{RPFilter: 1, Kind: plan.KindMacvlan, Parent: 3}, warns: true}, // on the underlay's device
+	} {
+		c.device.Name, c.device.Index, c.device.Ethernet = "lan0", 30, true
+		got := plan.LAN{Device: "lan0", VLAN: c.vlan}.Exposure(append(homeServer(), c.device), addr("10.1.0.5"))
+		if (got != "") != c.warns {
+			t.Errorf("%+v: got the warning %q", c, got)
 		}
 	}
 }
