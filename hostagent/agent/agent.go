@@ -431,7 +431,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
-				status.Impaired = cmp.Or(a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status))
+				status.Impaired = cmp.Or(a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
 			}
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)

@@ -29,8 +29,9 @@ const (
 
 // hostStatus is what a look at the host goes by.
 type hostStatus struct {
-	wake      chan struct{}
-	processor atomic.Pointer[agentpb.Processor] // written by watchProcessor
+	wake       chan struct{}
+	processor  atomic.Pointer[agentpb.Processor] // written by watchProcessor
+	failedLANs atomic.Pointer[[]string]          // sorted IDs, written by checkLANs
 
 	mu   sync.Mutex
 	away time.Time // since when the hypervisor is; zero: it is not
@@ -100,7 +101,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
 	s.Devices = a.hostDevices()
-	s.Lans, s.Processor = a.net.LANs(), a.status.processor.Load()
+	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
