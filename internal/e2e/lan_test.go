@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/lantest"
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -92,7 +94,9 @@ func TestLANCommands(t *testing.T) {
 		return err == nil && !strings.Contains(string(body), "op-")
 	})
 	operator.fails("has the LAN home", "start", "web") // its volume is on that host
-	operator.run("lan", "set", "home", "--host", host+"=eth1")
+	if _, said, err := operator.try("lan", "set", "home", "--host", host+"=eth1"); err != nil || !strings.Contains(said, "home was changed") {
+		t.Errorf("mica lan set: %v, %q", err, said)
+	}
 	m.awaitLANHosts("2 of 2")
 	operator.run("lan", "revoke", "home", Account)
 	operator.fails("is not granted to this account", "start", "web")
@@ -161,6 +165,53 @@ func TestLocalNetworkInterfaces(t *testing.T) {
 	m.must("AttachNetworkInterface", attach...)
 	countIn(t, m, 0, "<outpostArn>", "DescribeNetworkInterfaces")
 	countIn(t, m, 1, "<enableLniAtDeviceIndex>", "DescribeSubnets")
+}
+
+// TestInstancesKeepTheirLAN covers clones, hibernation and Auto Scaling.
+func TestInstancesKeepTheirLAN(t *testing.T) {
+	m, operator, _ := lanCloud(t)
+	onLAN := func(id string) {
+		t.Helper()
+		m.waitState(t, id, "running")
+		countIn(t, m, 1, "<outpostArn>", "DescribeNetworkInterfaces", "Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", id)
+	}
+	operator.run("launch", "tiny", "web", "--lan", "home")
+	operator.run("launch", "tiny", "router", "--lan", "home", "--lan-only")
+	for _, name := range []string{"web", "router"} {
+		operator.run("clone", name, name+"2")
+		listed := operator.instances()
+		if onLAN(listed[name+"2"].ID); (listed[name+"2"].PublicIP == "") != (listed[name].PublicIP == "") {
+			t.Errorf("only one of %s and its clone has a public address: %+v", name, listed)
+		}
+	}
+
+	subnet := func(name string) string {
+		return member(m.must("DescribeSubnets", "Filter.1.Name", "tag:Name", "Filter.1.Value.1", name), "subnetId")
+	}
+	web := m.must("DescribeInstances", "InstanceId.1", operator.instances()["web"].ID)
+	image, lan := member(web, "imageId"), subnet("lan-home")
+	m.must("CreateLaunchTemplate", "LaunchTemplateName", "hub", "LaunchTemplateData.ImageId", image, "LaunchTemplateData.InstanceType", "t3.nano",
+		"LaunchTemplateData.NetworkInterface.1.DeviceIndex", "0",
+		"LaunchTemplateData.NetworkInterface.2.DeviceIndex", "1", "LaunchTemplateData.NetworkInterface.2.SubnetId", lan)
+	sleeper := member(m.must("RunInstances", "LaunchTemplate.LaunchTemplateName", "hub", "MinCount", "1", "MaxCount", "1", "HibernationOptions.Configured", "true",
+		"BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.Encrypted", "true"), "instanceId")
+	onLAN(sleeper)
+	m.stopped(sleeper, "Hibernate", "true")
+	operator.run("lan", "revoke", "home", Account)
+	m.refuses(t, "is not granted", "StartInstances", "InstanceId.1", sleeper)
+	operator.fails("is not granted", "clone", "web", "web3")
+	operator.run("lan", "grant", "home", Account)
+	m.must("StartInstances", "InstanceId.1", sleeper)
+	onLAN(sleeper)
+
+	status, body, err := m.Post("autoscaling", "2011-01-01", "CreateAutoScalingGroup", harness.Form("", "", "AutoScalingGroupName", "hubs",
+		"MinSize", "1", "MaxSize", "1", "LaunchTemplate.LaunchTemplateName", "hub", "VPCZoneIdentifier", member(web, "subnetId")))
+	if err != nil || status != http.StatusOK {
+		t.Fatalf("CreateAutoScalingGroup: %v %s", err, body)
+	}
+	ofGroup := []string{"Filter.1.Name", "tag:aws:autoscaling:groupName", "Filter.1.Value.1", "hubs"}
+	m.until("<instanceId>", "DescribeInstances", ofGroup...)
+	onLAN(member(m.must("DescribeInstances", ofGroup...), "instanceId"))
 }
 
 // TestDebianGuestOnALAN relies on unmodified cloud-init to configure the LAN interface from the metadata.

@@ -24,8 +24,28 @@ type Clone struct {
 	from     *Snapshot // nil means the volumes' current content
 	volumes  []*volume
 	groups   []group
+	lans     []localInterface
 	tags     map[string]string
 	userData string // in base64
+}
+
+// localInterface is the part of DescribeNetworkInterfaces' response that is needed to put a clone on a LAN.
+type localInterface struct {
+	Subnet  string `xml:"subnetId"`
+	Index   int    `xml:"attachment>deviceIndex"`
+	Outpost string `xml:"outpostArn"`
+}
+
+// secondaryLANs returns an instance's interfaces on LANs, except the primary interface.
+func (c Client) secondaryLANs(ctx context.Context, i *instance) ([]localInterface, error) {
+	if i.Outpost == "" {
+		return nil, nil
+	}
+	var out struct {
+		Interfaces []localInterface `xml:"networkInterfaceSet>item"`
+	}
+	err := c.EC2(ctx, "DescribeNetworkInterfaces", &out, filter("attachment.instance-id", i.ID)...)
+	return slices.DeleteFunc(out.Interfaces, func(n localInterface) bool { return n.Outpost == "" || n.Index == 0 }), err
 }
 
 // PlanClone plans a copy of an instance and checks the caller's permissions. It changes nothing. The copy gets the volumes
@@ -71,6 +91,9 @@ func (c Client) readSettings(ctx context.Context, p *Clone) (err error) {
 	if p.groups, err = c.groups(ctx, p.source.Groups); err != nil {
 		return err
 	}
+	if p.lans, err = c.secondaryLANs(ctx, p.source); err != nil {
+		return err
+	}
 	images, err := c.images(ctx, filter("image-id", p.source.Image)...)
 	if err != nil {
 		return err
@@ -109,7 +132,13 @@ func (p *Clone) launchParams(image string, groups []string) []string {
 		"MetadataOptions.HttpEndpoint", i.Metadata.Endpoint, "MetadataOptions.InstanceMetadataTags", i.Metadata.Tags,
 		"NetworkInterface.1.DeviceIndex", "0", "NetworkInterface.1.SubnetId", i.Subnet,
 	}
-	if i.State == running { // a stopped instance does not show whether it gets an address, so the subnet decides
+	for n, lan := range p.lans {
+		at := "NetworkInterface." + strconv.Itoa(n+2)
+		params = append(params, at+".DeviceIndex", strconv.Itoa(lan.Index), at+".SubnetId", lan.Subnet)
+	}
+	// A stopped instance does not show whether it gets an address, and a launch with several interfaces cannot ask for one.
+	// The subnet decides in these cases.
+	if i.State == running && (len(p.lans) == 0 || i.PublicIP == "") {
 		params = append(params, "NetworkInterface.1.AssociatePublicIpAddress", strconv.FormatBool(i.PublicIP != ""))
 	}
 	for n, id := range groups {

@@ -28,6 +28,7 @@ type instance struct {
 	VPC        string   `xml:"vpcId"`
 	Subnet     string   `xml:"subnetId"`
 	PublicIP   string   `xml:"ipAddress"`
+	Outpost    string   `xml:"outpostArn"` // set if an interface is on a LAN
 	Profile    string   `xml:"iamInstanceProfile>arn"`
 	RootDevice string   `xml:"rootDeviceName"`
 	Groups     []string `xml:"groupSet>item>groupId"`

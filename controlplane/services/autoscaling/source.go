@@ -116,7 +116,7 @@ func launchRequest(
 	in.InstanceType = cmp.Or(ptr.NonZero(option.Type), in.InstanceType)
 	in.ImageId = cmp.Or(ptr.NonZero(option.Image), in.ImageId)
 	in.CapacityReservationSpecification = reservationOf(g)
-	place(g, in, zone, subnet)
+	place(r, g, in, zone, subnet)
 	return in, from, nil
 }
 
@@ -136,7 +136,7 @@ func emptiestSubnet(r store.Reader, g *model.ScalingGroup, zone string) string {
 }
 
 // place sets a request's placement group, and its subnet or zone.
-func place(g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet string) {
+func place(r store.Reader, g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet string) {
 	in.Placement = cmp.Or(in.Placement, new(gen.Placement))
 	in.Placement.AvailabilityZone, in.Placement.AvailabilityZoneId = nil, nil
 	if g.PlacementGroup != "" {
@@ -147,11 +147,20 @@ func place(g *model.ScalingGroup, in *gen.RunInstancesRequest, zone, subnet stri
 		in.Placement.AvailabilityZone = &zone
 	case len(in.NetworkInterfaces) > 0:
 		for _, n := range in.NetworkInterfaces {
-			n.SubnetId = &subnet
+			// A secondary interface on a LAN keeps its subnet. In the group's subnet, it would silently be in the VPC.
+			if index := int(ptr.Val(n.DeviceIndex)); index == 0 || !joinsLAN(r, ptr.Val(n.SubnetId), index) || joinsLAN(r, subnet, index) {
+				n.SubnetId = &subnet
+			}
 		}
 	default:
 		in.SubnetId = &subnet
 	}
+}
+
+// joinsLAN reports whether an interface of a subnet is a local network interface at a device index.
+func joinsLAN(r store.Reader, subnet string, deviceIndex int) bool {
+	s := store.Subnets.Get(r, subnet)
+	return s != nil && s.LANAt(deviceIndex) != ""
 }
 
 // withTags adds a group's tags to the instance tags of its template. The group's value of a key wins.

@@ -46,7 +46,7 @@ func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
-		len(l.devices) > 0 || !l.cpu.IsDefault() || l.needsPeripherals() || l.instanceType.Dedicated {
+		len(l.devices) > 0 || !l.cpu.IsDefault() || l.needsPeripherals() || l.instanceType.Dedicated || l.nics[0].lan() != "" {
 		return ""
 	}
 	return f.ID

@@ -1,6 +1,8 @@
 package ec2_test
 
 import (
+	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,6 +102,22 @@ func TestWhichLaunchesAreFast(t *testing.T) {
 		if fast(c, params...) {
 			t.Errorf("with %v", params)
 		}
+	}
+	first := c.row(c.run())
+	c.update(func(tx *store.Tx) error {
+		lan := &model.LAN{ID: "op-1", Owned: first.Owned, Name: "home", Device: "eth0", Accounts: []string{first.Account}}
+		s := *store.Subnets.Get(tx, first.SubnetID)
+		s.LAN = model.SubnetLAN{ID: lan.ID, Enabled: true}
+		errs := []error{store.LANs.Put(tx, lan), store.Subnets.Put(tx, &s)}
+		for _, row := range slices.Collect(store.Hosts.List(tx)) {
+			h := *row
+			h.Features, h.LANs.Usable = append(slices.Clone(h.Features), model.FeatureLAN), []string{lan.ID}
+			errs = append(errs, store.Hosts.Put(tx, &h))
+		}
+		return errors.Join(errs...)
+	})
+	if fast(c, "SubnetId", first.SubnetID) {
+		t.Error("an instance that is only on a LAN cannot reach the metadata service that a template waits for")
 	}
 	ok[gen.DeregisterImageResult](c, "DeregisterImage", "ImageId", c.image)
 	if left := ok[gen.DescribeFastLaunchImagesResult](c, "DescribeFastLaunchImages").FastLaunchImages; len(left) > 0 {
