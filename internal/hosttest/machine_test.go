@@ -116,6 +116,7 @@ func (m *machine) arguments(t *testing.T) []string {
 		// AppArmor's denials are notices. All of them must reach the console.
 		"loglevel=6 sysctl.kernel.printk_ratelimit=0",
 		"systemd.show_status=1 systemd.ssh_auto=no systemd.default_timeout_start_sec=600",
+		"systemd.default_device_timeout_sec=600",
 		"systemd.set_credential_binary=ssh.authorized_keys.root:" + base64.StdEncoding.EncodeToString(ssh.MarshalAuthorizedKey(public)),
 		// These only save time.
 		"no_timer_check mitigations=off tsc=reliable cryptomgr.notests rodata=off init_on_alloc=0 fsck.mode=skip",
