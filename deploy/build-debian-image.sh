@@ -1,11 +1,14 @@
 #!/bin/bash
-# Builds a bootable Debian cloud image (qcow2, about 250 MB) with unmodified cloud-init. It boots by BIOS and by UEFI
-# (Secure Boot too), and takes new kernels and new versions of GRUB by apt, as Debian's own cloud images do.
+# Builds a bootable Debian cloud image (qcow2, about 250 MB) with unmodified cloud-init. It boots by UEFI (Secure Boot too),
+# and on amd64 also by BIOS. It takes new kernels and new versions of GRUB by apt, as Debian's own cloud images do.
 #
 #   deploy/build-debian-image.sh OUT.qcow2 [SUITE]      on Debian; needs what deploy/packages/demo.txt lists
 #
 # SUITE (bookworm, trixie, sid and so on) defaults to the machine's own release. The mirror is the machine's own: what apt
 # already uses for Debian, other sources left aside. The result appears under its name only when it is complete.
+#
+# MICA_IMAGE_ARCH is amd64 or arm64, and defaults to the machine's own. Another architecture needs the packages qemu-user-static
+# and arch-test.
 #
 # No loop device or mount of the image is used. mmdebstrap wants root, or for another user the packages uidmap and
 # fakeroot, and a range of that user's in /etc/subuid and /etc/subgid.
@@ -15,6 +18,7 @@ out=${1:?usage: build-debian-image.sh OUT.qcow2 [SUITE]}
 own=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
 suite=${2:-$own}
 size=${MICA_IMAGE_SIZE:-2G}
+arch=${MICA_IMAGE_ARCH:-$(dpkg --print-architecture)}
 say() { echo "build-debian-image: $*" >&2; }
 if [ -z "$suite" ]; then say "cannot detect the Debian release; pass it as the second argument"; exit 1; fi
 as_root=()
@@ -59,14 +63,19 @@ if ! [ -s sources.list ]; then apt-get update -q >&2; debian_sources > sources.l
 if ! [ -s sources.list ]; then say "apt has no Debian source on this machine"; exit 1; fi
 mapfile -t options < <(apt_options)
 
-# grub-cloud-amd64 has GRUB for BIOS and for UEFI, and installs both again when one of them is upgraded.
-packages=linux-image-cloud-amd64,grub-cloud-amd64,systemd-sysv,udev,dbus,libpam-systemd,cloud-init,openssh-server,sudo
+case $arch in
+    # grub-cloud-amd64 has GRUB for BIOS and for UEFI, and installs both again when one of them is upgraded.
+    amd64) grub=grub-cloud-amd64 serial=ttyS0 ;;
+    arm64) grub=grub-efi-arm64,grub-efi-arm64-signed,shim-signed serial=ttyAMA0 ;;
+    *) say "unsupported architecture $arch; expected amd64 or arm64"; exit 1 ;;
+esac
+packages=linux-image-cloud-$arch,$grub,systemd-sysv,udev,dbus,libpam-systemd,cloud-init,openssh-server,sudo
 packages+=,ifupdown,isc-dhcp-client,iproute2,netbase,ca-certificates,curl,cloud-guest-utils,e2fsprogs,locales,qemu-guest-agent
 
 root_uuid=$(cat /proc/sys/kernel/random/uuid)
 cat > "$customize" <<'CUSTOMIZE'
 set -e
-tree=$1 root_uuid=$2
+tree=$1 root_uuid=$2 arch=$3
 # cloud-init sets this locale when nothing else is asked for, and finds it done: generating one takes long under emulation.
 echo 'en_US.UTF-8 UTF-8' > "$tree/etc/locale.gen"
 chroot "$tree" locale-gen > /dev/null
@@ -74,24 +83,30 @@ chroot "$tree" update-locale LANG=en_US.UTF-8
 
 # GRUB as grub-install leaves it, which cannot run here: it looks for the devices below /boot.
 grub=$tree/boot/grub efi=$tree/boot/efi/EFI
-for platform in i386-pc x86_64-efi; do
+platforms='i386-pc x86_64-efi' signed=x86_64-efi-signed suffix=x64 removable=BOOTX64.EFI
+if [ "$arch" = arm64 ]; then platforms=arm64-efi signed=arm64-efi-signed suffix=aa64 removable=BOOTAA64.EFI; fi
+for platform in $platforms; do
     mkdir -p "$grub/$platform"
     cp "$tree/usr/lib/grub/$platform"/*.mod "$tree/usr/lib/grub/$platform"/*.lst "$grub/$platform/"
 done
-cp "$tree/usr/lib/grub/i386-pc/boot.img" "$grub/i386-pc/"
-chroot "$tree" grub-mkimage -O i386-pc -o /boot/grub/i386-pc/core.img -p '(,gpt1)/boot/grub' biosdisk part_gpt ext2
+if [ "$arch" = amd64 ]; then
+    cp "$tree/usr/lib/grub/i386-pc/boot.img" "$grub/i386-pc/"
+    chroot "$tree" grub-mkimage -O i386-pc -o /boot/grub/i386-pc/core.img -p '(,gpt1)/boot/grub' biosdisk part_gpt ext2
+    : > "$tree/etc/grub.d/enable_cloud" # without it grub-cloud-amd64 does nothing
+else # upgrades of GRUB must also replace the copy in EFI/BOOT
+    echo 'grub-efi-arm64 grub2/force_efi_extra_removable boolean true' | chroot "$tree" debconf-set-selections
+fi
 mkdir -p "$efi/debian" "$efi/BOOT"
-cp "$tree/usr/lib/shim/shimx64.efi.signed" "$efi/debian/shimx64.efi"
-cp "$tree/usr/lib/shim/mmx64.efi.signed" "$efi/debian/mmx64.efi"
-cp "$tree/usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed" "$efi/debian/grubx64.efi"
+cp "$tree/usr/lib/shim/shim$suffix.efi.signed" "$efi/debian/shim$suffix.efi"
+cp "$tree/usr/lib/shim/mm$suffix.efi.signed" "$efi/debian/mm$suffix.efi"
+cp "$tree/usr/lib/grub/$signed/grub$suffix.efi.signed" "$efi/debian/grub$suffix.efi"
 cp "$efi/debian"/* "$efi/BOOT/"
-mv "$efi/BOOT/shimx64.efi" "$efi/BOOT/BOOTX64.EFI" # what firmware starts that knows nothing of this disk
+mv "$efi/BOOT/shim$suffix.efi" "$efi/BOOT/$removable" # what firmware starts that knows nothing of this disk
 cat > "$efi/debian/grub.cfg" <<CFG
 search.fs_uuid $root_uuid root
 set prefix=(\$root)'/boot/grub'
 configfile \$prefix/grub.cfg
 CFG
-: > "$tree/etc/grub.d/enable_cloud" # without it grub-cloud-amd64 does nothing
 
 mkdir -p "$tree/etc/default/grub.d"
 cat > "$tree/etc/default/grub.d/50-mica.cfg" <<'CFG'
@@ -121,12 +136,17 @@ menuentry 'Debian GNU/Linux, $kernel' {
     initrd /boot/initrd.img-$kernel
 }
 CFG
+# arm64's firmware shows its own console on the serial port, which has another name in Linux.
+if [ "$arch" = arm64 ]; then
+    sed -i -e '/^serial \|^GRUB_SERIAL_COMMAND\|^# An emulated/d' -e 's/console serial/console/' -e 's/ttyS0/ttyAMA0/' -e 's/ no_timer_check//' \
+        "$grub/grub.cfg" "$tree/etc/default/grub.d/50-mica.cfg"
+fi
 CUSTOMIZE
 say "installing $suite"
-mmdebstrap --variant=minbase --aptopt='Acquire::Languages "none"' --aptopt='APT::Install-Recommends "false"' \
+mmdebstrap --variant=minbase --architectures="$arch" --aptopt='Acquire::Languages "none"' --aptopt='APT::Install-Recommends "false"' \
     "${options[@]}" --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
     --dpkgopt='path-include=/usr/share/locale/locale.alias' \
-    --customize-hook="sh $(printf %q "$customize") \"\$1\" $root_uuid" \
+    --customize-hook="sh $(printf %q "$customize") \"\$1\" $root_uuid $arch" \
     --include="$packages" "$suite" - sources.list > rootfs.tar
 
 say "creating the disk image"
@@ -142,7 +162,7 @@ root_sectors=$(sfdisk -d disk.raw | sed -n 's/^disk.raw1 .*size= *\([0-9]*\),.*/
 
 cat > assemble <<'ASSEMBLE'
 set -e
-root_uuid=$1 root_sectors=$2 suite=$3 files=$4
+root_uuid=$1 root_sectors=$2 suite=$3 files=$4 serial=$5
 mkdir tree
 tar -C tree --numeric-owner --exclude='./dev/*' -xf rootfs.tar
 rm rootfs.tar
@@ -152,6 +172,7 @@ install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/7
 install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
 install -D -m 755 "$files/mica-fast-launch" tree/usr/local/lib/mica-fast-launch
 install -D -m 644 "$files/mica-fast-launch.service" tree/etc/systemd/system/mica-fast-launch.service
+sed -i "s/ttyS0/$serial/" tree/usr/local/lib/mica-fast-launch tree/etc/systemd/system/mica-fast-launch.service
 ln -s ../mica-fast-launch.service tree/etc/systemd/system/multi-user.target.wants/
 printf 'LABEL=rootfs / ext4 defaults,errors=remount-ro 0 1\nLABEL=ESP /boot/efi vfat umask=0077,nofail,x-systemd.device-timeout=10min 0 0\n' > tree/etc/fstab
 printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' > tree/etc/hosts
@@ -178,16 +199,18 @@ dd if=esp.img of=disk.raw conv=notrunc,sparse bs=1M seek=4 status=none
 # GRUB's first sector loads the one that begins at byte 0x5c, and that one the blocks in the list at its end.
 le64() { printf "$(printf '%016x' "$1" | sed 's/\(..\)\(..\)\(..\)\(..\)\(..\)\(..\)\(..\)\(..\)/\\x\8\\x\7\\x\6\\x\5\\x\4\\x\3\\x\2\\x\1/')"; }
 core=tree/boot/grub/i386-pc/core.img
-dd if=tree/boot/grub/i386-pc/boot.img of=disk.raw conv=notrunc bs=440 count=1 status=none
-le64 2048 | dd of=disk.raw conv=notrunc bs=1 seek=$((0x5c)) status=none
-le64 2049 | dd of="$core" conv=notrunc bs=1 seek=500 status=none
-dd if="$core" of=disk.raw conv=notrunc bs=512 seek=2048 status=none
+if [ -e "$core" ]; then # arm64 has no BIOS
+    dd if=tree/boot/grub/i386-pc/boot.img of=disk.raw conv=notrunc bs=440 count=1 status=none
+    le64 2048 | dd of=disk.raw conv=notrunc bs=1 seek=$((0x5c)) status=none
+    le64 2049 | dd of="$core" conv=notrunc bs=1 seek=500 status=none
+    dd if="$core" of=disk.raw conv=notrunc bs=512 seek=2048 status=none
+fi
 
 # These features all releases know, whatever the builder's mke2fs makes by itself.
 mke2fs -q -t ext4 -L rootfs -U "$root_uuid" -O none,has_journal,ext_attr,resize_inode,dir_index,filetype,extent,64bit,flex_bg,sparse_super,large_file,huge_file,dir_nlink,extra_isize,metadata_csum \
     -E offset=$((128 << 20)) -d tree disk.raw "$((root_sectors / 2))k"
 ASSEMBLE
-"${as_root[@]}" bash ./assemble "$root_uuid" "$root_sectors" "$suite" "$here/debian-guest"
+"${as_root[@]}" bash ./assemble "$root_uuid" "$root_sectors" "$suite" "$here/debian-guest" "$serial"
 say "converting to qcow2"
 qemu-img convert -f raw -c -O qcow2 disk.raw disk.qcow2
 chmod 644 disk.qcow2

@@ -90,7 +90,9 @@ if [ "$id" = None ]; then
 echo "Hello from $(hostname): this file was written by user data." > /etc/motd
 echo "MICA-DEMO: user data ran on $(hostname)" > /dev/console
 USERDATA
-    id=$(aws ec2 run-instances --image-id "$ami" --instance-type t3.micro --key-name demo --security-group-ids "$group" \
+    type=t3.micro
+    if [ "$(uname -m)" = aarch64 ]; then type=t4g.micro; fi
+    id=$(aws ec2 run-instances --image-id "$ami" --instance-type "$type" --key-name demo --security-group-ids "$group" \
         --user-data "file://$state/user-data" --tag-specifications 'ResourceType=instance,Tags=[{Key=Name,Value=demo}]' \
         --query 'Instances[0].InstanceId' --output text)
     step "waiting until $id is running"

@@ -41,9 +41,10 @@ func (i Image) script() (string, error) {
 		return "", fmt.Errorf("unknown image %q: expected debian or tiny", i.Name)
 	case i.Name == "tiny" && arch == cpuarch.ARM64:
 		return "build-tiny-arm64-guest.sh", nil
-	case arch != cpuarch.Native():
-		return "", fmt.Errorf("the %s image for %s must be built on an %[2]s machine; `mica image get debian --arch %[2]s` downloads an image",
-			i.Name, arch)
+	case arch != cpuarch.X86 && arch != cpuarch.ARM64:
+		return "", fmt.Errorf("cannot build an image for %s: expected x86_64 or arm64", arch)
+	case i.Name == "tiny" && !arch.IsNative():
+		return "", fmt.Errorf("the tiny image for %s must be built on an %[1]s machine", arch)
 	}
 	return script, nil
 }
@@ -73,6 +74,7 @@ func BuildImage(ctx context.Context, image Image, out string, progress io.Writer
 		args = append(args, image.Suite)
 	}
 	cmd := exec.CommandContext(ctx, "bash", args...)
+	cmd.Env = append(os.Environ(), "MICA_IMAGE_ARCH="+cmp.Or(image.Arch, cpuarch.Native()).Debian())
 	cmd.Stdout, cmd.Stderr = progress, progress
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	ended := make(chan struct{})

@@ -40,6 +40,9 @@ func (a Arch) IsNative() bool { return a.QEMU() == Native().QEMU() }
 // QEMU returns the name that QEMU, libvirt and uname use.
 func (a Arch) QEMU() string { return a.choose("x86_64", "aarch64") }
 
+// Debian returns the name that Debian and Go use.
+func (a Arch) Debian() string { return a.choose("amd64", "arm64") }
+
 // Emulator returns the usual name of the QEMU program.
 func (a Arch) Emulator() string { return "qemu-system-" + a.QEMU() }
 
