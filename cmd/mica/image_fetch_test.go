@@ -30,7 +30,11 @@ func admin(t *testing.T, h http.HandlerFunc) (runDir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &httptest.Server{Listener: l, Config: &http.Server{Handler: h}}
+	mux := http.NewServeMux()
+	mux.Handle("/", h)
+	// Image commands take their default architecture from the hosts.
+	mux.HandleFunc("GET /v1/hosts", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "[]") })
+	s := &httptest.Server{Listener: l, Config: &http.Server{Handler: mux}}
 	s.Start()
 	t.Cleanup(s.Close)
 	return runDir
