@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/crypto/ssh"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // withoutWindows loads the script, replaces the functions that need Windows, and boots twice.
@@ -28,7 +30,7 @@ Initialize-Password
 Initialize-Password
 `
 
-func runPasswordScript(t *testing.T, publicKey string) (string, error) {
+func runPasswordScript(t *testing.T, program, publicKey string) (string, error) {
 	t.Helper()
 	metadata := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
@@ -52,22 +54,26 @@ func runPasswordScript(t *testing.T, publicKey string) (string, error) {
 			t.Fatal(err)
 		}
 	}
-	pwsh := exec.CommandContext(t.Context(), "pwsh", "-NoProfile", "-File", filepath.Join(dir, "test.ps1"), filepath.Join(dir, "script.ps1"), metadata.URL)
+	pwsh := exec.CommandContext(t.Context(), program, "-NoProfile", "-File", filepath.Join(dir, "test.ps1"), filepath.Join(dir, "script.ps1"), metadata.URL)
 	pwsh.Env = append(os.Environ(), "HOME="+dir, "POWERSHELL_TELEMETRY_OPTOUT=1", "POWERSHELL_UPDATECHECK=Off", "no_proxy=127.0.0.1")
+	pwsh.Env = append(pwsh.Env, "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1") // a minimal Debian has no ICU library
 	out, err := pwsh.CombinedOutput()
 	return string(out), err
 }
 
 func TestThePasswordScriptEncryptsToTheKeyPair(t *testing.T) {
-	if _, err := exec.LookPath("pwsh"); err != nil {
-		t.Skip("PowerShell is not installed, and Debian has no package for it")
+	testkit.Long(t, testkit.GroupClients)
+	path, err := exec.CommandContext(t.Context(), "./install-powershell.sh", "-n").Output()
+	if err != nil {
+		testkit.Skip(t, "needs PowerShell: deploy/install-powershell.sh")
 	}
+	pwsh := strings.TrimSpace(string(path))
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
 		t.Fatal(err)
 	}
 	public, _ := ssh.NewPublicKey(&key.PublicKey)
-	out, err := runPasswordScript(t, strings.TrimSpace(string(ssh.MarshalAuthorizedKey(public))))
+	out, err := runPasswordScript(t, pwsh, strings.TrimSpace(string(ssh.MarshalAuthorizedKey(public))))
 	found := regexp.MustCompile(`set (\S{24})\nUsername: Administrator\r\nPassword: <Password>\r\n(\S+)\r\n</Password>`).FindAllStringSubmatch(out, -1)
 	if err != nil || len(found) != 1 {
 		t.Fatalf("two boots set %d passwords, want 1 (%v):\n%s", len(found), err, out)
@@ -79,7 +85,7 @@ func TestThePasswordScriptEncryptsToTheKeyPair(t *testing.T) {
 	}
 
 	for publicKey, want := range map[string]string{"": "has no key pair", "ssh-ed25519 AAAA": "only RSA"} {
-		if out, _ := runPasswordScript(t, publicKey); strings.Contains(out, "set ") || !strings.Contains(out, want) {
+		if out, _ := runPasswordScript(t, pwsh, publicKey); strings.Contains(out, "set ") || !strings.Contains(out, want) {
 			t.Errorf("with the key %q, want %q and no new password:\n%s", publicKey, want, out)
 		}
 	}

@@ -32,8 +32,8 @@ var groups = []group{
 		covers:  []string{"controlplane/backup", "hostagent/snapshot", "imagestore/repository", "internal/backupkey", "internal/backuptest"},
 	},
 	{
-		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, and the SDKs for Go and JavaScript", minutes: 15, parallel: 2,
-		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh"},
+		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, and the SDKs for Go and JavaScript", minutes: 15, parallel: 2,
+		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
 		covers:  []string{"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2"},
 	},
 	{
