@@ -174,8 +174,8 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 func (s *serverProcess) newDispatch() *dispatch.Server {
 	d := &dispatch.Server{
 		Name: s.id, Lease: s.cfg.HostLease, Keys: s.keys, Visitors: s.visitors, Authorities: s.ca.Trusted,
-		Operator: s.cfg.AccountID,
-		Role:     guestRole, SentKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
+		Operator: s.cfg.AccountID, SnapshotQuota: ec2.SnapshotQuota(s.cfg.quotas),
+		Role: guestRole, SentKeys: sentKeys(&instanceconnect.Signer{Authority: s.ca, Domain: "amazonaws.com"}),
 	}
 	s.metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "mica_dispatch_differences_total", Help: "Hosts whose assignments differed from the state. This indicates a bug in Mica.",

@@ -74,7 +74,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) })
 	}
 	for _, x := range r.Snapshots {
-		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportSnapshot(tx, host, fromSnapshotStatus(x)) })
+		out = append(out, func(tx *store.Tx) error { return s.reportSnapshot(tx, host, fromSnapshotStatus(x)) })
 	}
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {

@@ -1,7 +1,9 @@
 package dispatch
 
 import (
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -9,4 +11,14 @@ func fromAppliance(a *agentpb.Appliance) model.Appliance {
 	return model.Appliance{
 		Disks: int(a.GetDisks()), Windows: a.GetWindows(), SecureBoot: a.GetSecureBoot(), TPM: a.GetTpm(), Virtio: a.GetVirtio(), Source: a.GetSource(),
 	}
+}
+
+// reportSnapshot records a snapshot's status. Only this status tells how many snapshots the import of an OVA needs.
+func (s *Server) reportSnapshot(tx *store.Tx, host string, r lifecycle.SnapshotReport) error {
+	if s.SnapshotQuota != nil {
+		if err := lifecycle.CheckOVAQuota(tx, host, r, s.SnapshotQuota); err != nil {
+			return err
+		}
+	}
+	return lifecycle.ReportSnapshot(tx, host, r)
 }

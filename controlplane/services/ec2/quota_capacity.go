@@ -208,6 +208,13 @@ func (a *API) moreGiB(c *action.Call, kind string, gib int) error {
 	return nil
 }
 
+// SnapshotQuota returns a function that looks up how many snapshots an account may have in a region. cloud has the limits that
+// the operator set for all accounts.
+func SnapshotQuota(cloud map[string]int) func(store.Reader, model.Owned) int {
+	limits := quota.Limits{Cloud: cloud}
+	return func(r store.Reader, o model.Owned) int { return limits.Of(r, o.Account, o.Region, &quotaSnapshots) }
+}
+
 // moreSnapshots refuses snapshots that the account's quota does not allow.
 func (a *API) moreSnapshots(c *action.Call, n int) error {
 	return a.cloud.CheckQuota(c, quotaSnapshots, store.Snapshots.Count(c, "owner", store.Key(c.Account, c.Region)), n)

@@ -22,6 +22,7 @@ import (
 // An account may ask for maxSpotAtOnce instances in one call, and have maxSpotRequests, counting those that ended lately.
 const maxSpotAtOnce, maxSpotRequests = 100, 10_000
 
+// spotProduct is the only product in the price history. Windows instances have the same prices.
 const spotProduct = "Linux/UNIX"
 
 func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
@@ -42,6 +43,12 @@ func unpacked[T any](text []byte) *T {
 	out := new(T)
 	_ = json.Unmarshal(text, out) // this program wrote it
 	return out
+}
+
+// storedLaunch is the JSON in SpotRequest.Launch. It keeps the image's platform, because a request can outlive its image.
+type storedLaunch struct {
+	gen.RunInstancesRequest
+	Platform string `json:",omitempty"`
 }
 
 // resolveMarket reads a launch's market options.
@@ -75,7 +82,7 @@ func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 		return err
 	}
 	l.spot, l.place.Preference = r, "none"
-	r.Launch, err = json.Marshal(l.in)
+	r.Launch, err = json.Marshal(storedLaunch{*l.in, l.image.Platform})
 	return cmp.Or(err, resource.CheckOneOf("spotInstanceType", o.SpotInstanceType, "one-time", "persistent"), resource.CheckOneOf("instanceInterruptionBehavior", &r.Action, "terminate", "stop"))
 }
 

@@ -81,12 +81,14 @@ func describeSpotRequests(c *action.Call, in *gen.DescribeSpotInstanceRequestsRe
 }
 
 func toSpotRequest(r *model.SpotRequest) *gen.SpotInstanceRequest {
-	run := unpacked[gen.RunInstancesRequest](r.Launch)
+	stored := unpacked[storedLaunch](r.Launch)
+	run := &stored.RunInstancesRequest
 	names := run.SecurityGroups
 	run.UserData, run.SecurityGroups = nil, nil // to read user data takes a right of its own
 	out := &gen.SpotInstanceRequest{
 		SpotInstanceRequestId: &r.ID, CreateTime: &r.Created, State: &r.State, Status: &gen.SpotInstanceStatus{Code: &r.Code, Message: &r.Message, UpdateTime: &r.Updated},
-		Type: new(map[bool]string{true: "persistent", false: "one-time"}[r.Persistent]), InstanceInterruptionBehavior: &r.Action, ProductDescription: new(spotProduct),
+		Type: new(map[bool]string{true: "persistent", false: "one-time"}[r.Persistent]), InstanceInterruptionBehavior: &r.Action,
+		ProductDescription:  new(model.PlatformDetails(stored.Platform)),
 		LaunchSpecification: alike[gen.LaunchSpecification](run), Tags: resource.TagsOrEmpty(r.Tags),
 	}
 	out.BlockDurationMinutes = ptr.Val(ptr.Val(run.InstanceMarketOptions).SpotOptions).BlockDurationMinutes

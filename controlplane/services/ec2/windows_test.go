@@ -1,11 +1,15 @@
 package ec2_test
 
 import (
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -217,4 +221,87 @@ func TestAnInterfaceKeepsAnOldMAC(t *testing.T) {
 	ok[gen.CreateNetworkInterfaceResult](c, "CreateNetworkInterface", create("00:50:56:00:00:01")...)
 	onLANOf("999999999999")
 	c.fails("UnauthorizedOperation", "Only the operator", "CreateNetworkInterface", create("00:50:56:00:00:02")...)
+}
+
+func TestAllDisksOfAnOVACountTowardTheQuota(t *testing.T) {
+	for limit, want := range map[int]string{2: model.TaskFailed, 3: model.TaskActive} {
+		c := newCloud(t)
+		c.runsWindows()
+		id := *ok[gen.ImportImageResult](c, "ImportImage", "DiskContainer.1.Url", diskURL).ImportTaskId
+		root := store.Snapshots.Get(c.db.Stale(), c.task(id).Disks[0].Snapshot)
+		r := lifecycle.SnapshotReport{ID: root.ID, State: model.SnapshotCompleted, SizeGiB: 1, Appliance: model.Appliance{Disks: 3}}
+		c.update(func(tx *store.Tx) error {
+			return quota.Grant(tx, root.Account, root.Region, &quota.Quota{Name: "snapshots-per-region"}, limit)
+		})
+		for range 2 { // a host may repeat a report
+			c.update(func(tx *store.Tx) error {
+				return errors.Join(lifecycle.CheckOVAQuota(tx, root.Host, r, ec2.SnapshotQuota(nil)), lifecycle.ReportSnapshot(tx, root.Host, r))
+			})
+		}
+		task, used := c.task(id), store.Snapshots.Count(c.db.Stale(), "owner", store.Key(root.Account, root.Region))
+		if task.State != want || want == model.TaskActive && used != 3 ||
+			want == model.TaskFailed && (used != 0 || !strings.Contains(task.Message, "quota of 2 snapshots")) {
+			t.Errorf("with a quota of %d, the account has %d snapshots and the task %+v", limit, used, task)
+		}
+	}
+}
+
+func TestASpotRequestShowsItsPlatform(t *testing.T) {
+	c := newCloud(t)
+	c.runsWindows()
+	windows, want := c.importWindows(), map[string]string{}
+	for product, image := range map[string]string{"Windows": windows, "Linux/UNIX": c.image} {
+		want[product] = *ok[gen.RequestSpotInstancesResult](c, "RequestSpotInstances",
+			"LaunchSpecification.ImageId", image, "LaunchSpecification.InstanceType", "t3.nano").SpotInstanceRequests[0].SpotInstanceRequestId
+	}
+	ok[gen.DeregisterImageResult](c, "DeregisterImage", "ImageId", windows)
+	for product, id := range want {
+		got := ok[gen.DescribeSpotInstanceRequestsResult](c, "DescribeSpotInstanceRequests",
+			"Filter.1.Name", "product-description", "Filter.1.Value.1", product).SpotInstanceRequests
+		if len(got) != 1 || *got[0].SpotInstanceRequestId != id || text(got[0].LaunchSpecification.InstanceType) != "t3.nano" {
+			t.Errorf("the filter for %s finds %d requests, want only %s with its launch specification", product, len(got), id)
+		}
+	}
+}
+
+func TestWindowsAndOVAsWaitForTheUpgrade(t *testing.T) {
+	c := newCloud(t)
+	c.imports()
+	image, host := store.Images.Get(c.db.Stale(), c.image), store.Hosts.Get(c.db.Stale(), "host-a1")
+	replica := store.NewReplica()
+	if err := replica.Apply(1, &store.Entry{Schema: 9, Open: true, At: 1}, nil); err != nil {
+		t.Fatal(err)
+	}
+	c.db = store.MemoryOf(replica)
+	c.update(func(tx *store.Tx) error {
+		for _, in := range []ec2.LocalImage{{Platform: model.PlatformWindows}, {Data: []ec2.DataDisk{{Digest: "01", VirtualBytes: 1}}}} {
+			in.Owner, in.Name, in.Digest = image.Owned, "imported", "02"
+			if _, err := ec2.RegisterLocalImage(tx, in); !errors.Is(err, store.ErrUpgrading) {
+				t.Errorf("registering %+v: %v", in, err)
+			}
+		}
+		return errors.Join(store.Images.Put(tx, image), store.Hosts.Put(tx, host))
+	})
+	for action, params := range map[string][]string{
+		"ImportImage":               {"DiskContainer.1.Url", diskURL, "Platform", "Windows"},
+		"CreateCapacityReservation": {"InstanceType", "t3.nano", "InstancePlatform", "Windows", "AvailabilityZone", zoneA, "InstanceCount", "1"},
+		"RegisterImage": {
+			"Name", "tagged", "BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.SnapshotId", image.SnapshotID,
+			"TagSpecification.1.ResourceType", "image", "TagSpecification.1.Tag.1.Key", model.TagPlatform, "TagSpecification.1.Tag.1.Value", "windows",
+		},
+	} {
+		if _, _, err := c.raw(action, params...); !errors.Is(err, store.ErrUpgrading) {
+			t.Errorf("%s: %v", action, err)
+		}
+	}
+
+	// An OVA with one disk is imported as before, although an upgraded host describes it.
+	id := *ok[gen.ImportImageResult](c, "ImportImage", "DiskContainer.1.Url", diskURL).ImportTaskId
+	root := store.Snapshots.Get(c.db.Stale(), c.task(id).Disks[0].Snapshot)
+	c.carries(lifecycle.SnapshotReport{
+		ID: root.ID, State: model.SnapshotCompleted, SizeGiB: 1, BootMode: "uefi", Appliance: model.Appliance{Disks: 1, Windows: true, TPM: true},
+	})
+	if i := store.Images.Get(c.db.Stale(), c.task(id).Image); root.Import.OVA.All || i == nil || i.Platform+i.Hardware+i.TPM != "" {
+		t.Errorf("the import %+v created the image %+v", root.Import, i)
+	}
 }
