@@ -89,7 +89,7 @@ func cpuCapabilities(text string) (own *libvirtxml.DomainCPU, usable []libvirtxm
 			own = customCPU(mode.Models[0].Name)
 			own.Vendor = mode.Vendor
 			for _, f := range mode.Features {
-				own.Features = append(own.Features, libvirtxml.DomainCPUFeature{Policy: f.Policy, Name: f.Name})
+				own.Features = append(own.Features, libvirtxml.DomainCPUFeature(f))
 			}
 		}
 	}
