@@ -3,6 +3,7 @@ package clustertest
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -15,6 +16,9 @@ import (
 // releases are the commits of programs that this one must get on with: the last one of each
 // schema of the store.
 var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248"}
+
+// tooOld matches what any release logs when it reads a newer schema.
+var tooOld = regexp.MustCompile(`a newer schema than this (program knows|release supports); upgrade`)
 
 // released returns the program of a release, built once into the cache of test guests.
 func released(t *testing.T, commit string) string {
@@ -135,7 +139,7 @@ func upgradeFrom(t *testing.T, old string, schema int) {
 	l.check()
 	swap(back, old)
 	testkit.Wait(t, patience, "the old program to say that it is too old", func() bool {
-		return strings.Contains(back.LogTail(1<<20), "written under a newer schema than this program knows; upgrade it")
+		return tooOld.MatchString(back.LogTail(1 << 20))
 	})
 	back.Ended()
 	back.bin = today

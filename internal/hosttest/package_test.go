@@ -63,12 +63,12 @@ func (h *host) installPackage(t *testing.T, version string) {
 func (h *host) install(t *testing.T) {
 	h.installPackage(t, firstVersion)
 	expect(t, "the service after a fresh install", h.unitProperty(t, "ActiveState"), "inactive")
-	// Mica's measurement would reject the emulated KVM as too slow.
+	// Mica's measurement would reject the emulated KVM as too slow. Two sparse 200 GiB volumes use up the default disk overcommit.
 	h.run(t, `mkdir -p /srv/snapshots
 		echo '/dev/vdb /srv/snapshots ext4 defaults 0 0' >> /etc/fstab
 		mount /srv/snapshots
 		printf '%%s\n' 'accel: kvm' 'region: [%s]' 'zones: [a]' 'root-access-key: %s' 'root-secret-key: %s' \
-			'snapshots: /srv/snapshots' 'instance-types: /srv/types.yaml' >> /etc/mica/mica.yaml
+			'snapshots: /srv/snapshots' 'instance-types: /srv/types.yaml' 'disk-overcommit: 20' >> /etc/mica/mica.yaml
 		echo '%s' > /srv/types.yaml`, region, accessKey, secretKey, instanceTypes)
 }
 
