@@ -117,7 +117,7 @@ assert len(kept["Instances"]) == 23
 pages = list(ec2.get_paginator("describe_instances").paginate(Filters=[{"Name": "reservation-id", "Values": [kept["ReservationId"]]}], PaginationConfig={"PageSize": 10}))
 assert [sum(len(r["Instances"]) for r in p["Reservations"]) for p in pages] == [10, 10, 3], pages
 types = [t["InstanceType"] for p in ec2.get_paginator("describe_instance_types").paginate(PaginationConfig={"PageSize": 10}) for t in p["InstanceTypes"]]
-assert len(types) == len(set(types)) == 353, types
+assert len(types) == len(set(types)) == 383, types
 offers = ec2.describe_instance_type_offerings(LocationType="availability-zone", Filters=[{"Name": "instance-type", "Values": ["t3.micro"]}])["InstanceTypeOfferings"]
 assert [o["Location"] for o in offers] == ["eu-central-1a", "eu-central-1b"], offers
 everyone = [i["InstanceId"] for i in kept["Instances"]]
