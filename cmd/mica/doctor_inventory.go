@@ -1,11 +1,8 @@
 package main
 
 import (
-	"context"
 	"fmt"
-	"net/http"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -16,14 +13,8 @@ import (
 // inventoryChecks warns of devices in the inventory that their hosts cannot provide. A machine without a running server,
 // and a cloud without devices, have no such check.
 func inventoryChecks(cmd *cobra.Command) []doctor.Check {
-	c, err := newAdminClient(cmd)
-	if err != nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(cmd.Context(), 5*time.Second)
-	defer cancel()
 	var all []adminapi.DeviceView
-	if c.do(ctx, http.MethodGet, "/v1/devices?inventory=true", nil, &all) != nil || len(all) == 0 {
+	if !askServer(cmd, "/v1/devices?inventory=true", &all) || len(all) == 0 {
 		return nil
 	}
 	return []doctor.Check{inventoryCheck(all)}

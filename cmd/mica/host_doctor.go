@@ -14,17 +14,22 @@ import (
 	"github.com/micacloud/mica/hostagent/doctor"
 )
 
-// hostsPassedOver is the doctor's look at the whole cluster, which only a server's machine
-// can take: elsewhere it returns nothing.
-func hostsPassedOver(cmd *cobra.Command) []doctor.Check {
+// askServer reads a path of the operator's API for a check. It reports false if no server on this machine answers.
+func askServer(cmd *cobra.Command, path string, out any) bool {
 	c, err := newAdminClient(cmd)
 	if err != nil {
-		return nil
+		return false
 	}
 	ctx, cancel := context.WithTimeout(cmd.Context(), 5*time.Second)
 	defer cancel()
+	return c.do(ctx, http.MethodGet, path, nil, out) == nil
+}
+
+// hostsPassedOver is the doctor's look at the whole cluster, which only a server's machine
+// can take: elsewhere it returns nothing.
+func hostsPassedOver(cmd *cobra.Command) []doctor.Check {
 	var all []adminapi.HostView
-	if c.do(ctx, http.MethodGet, "/v1/hosts", nil, &all) != nil {
+	if !askServer(cmd, "/v1/hosts", &all) {
 		return nil
 	}
 	return []doctor.Check{hostsCheck(all)}
@@ -33,14 +38,8 @@ func hostsPassedOver(cmd *cobra.Command) []doctor.Check {
 // serversClocks is the doctor's look at the clocks of a cluster's servers; nothing where there
 // is no cluster to ask.
 func serversClocks(cmd *cobra.Command) []doctor.Check {
-	c, err := newAdminClient(cmd)
-	if err != nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(cmd.Context(), 5*time.Second)
-	defer cancel()
 	var o cluster.Overview
-	if c.do(ctx, http.MethodGet, "/v1/cluster", nil, &o) != nil {
+	if !askServer(cmd, "/v1/cluster", &o) {
 		return nil
 	}
 	out := doctor.Check{Name: "servers' clocks", Status: doctor.Pass, Detail: "synchronized"}

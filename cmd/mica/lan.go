@@ -288,14 +288,8 @@ func lanRemoveCommand() *cobra.Command {
 
 // lanChecks are the doctor's checks of the LANs on all hosts. Only a server's machine can make them.
 func lanChecks(cmd *cobra.Command) []doctor.Check {
-	admin, err := newAdminClient(cmd)
-	if err != nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(cmd.Context(), 5*time.Second)
-	defer cancel()
 	var all []adminapi.LANView
-	if admin.do(ctx, http.MethodGet, adminapi.PathLANs, nil, &all) != nil || len(all) == 0 {
+	if !askServer(cmd, adminapi.PathLANs, &all) || len(all) == 0 {
 		return nil
 	}
 	return checkLANs(all)
