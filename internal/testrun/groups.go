@@ -51,12 +51,12 @@ var groups = []group{
 		covers: []string{"hostagent/boot", "hostagent/hypervisor", "hostagent/hostnet", "netplane", "imagestore"},
 	},
 	{
-		name: testkit.GroupHardware, about: "guests from ISOs and OVAs, arm64 guests, and guests on a LAN", minutes: 15,
+		name: testkit.GroupHardware, about: "ISOs, OVAs, arm64, LANs, CPU models, dedicated cores and rebalancing", minutes: 14,
 		prepare: []string{install + "long-hardware"},
 		covers:  []string{"hostagent/hypervisor", "hostagent/firmware", "deploy/build-tiny-arm64-guest.sh"},
 	},
 	{
-		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 24,
+		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 32,
 		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "deploy/build-host-image.sh", "hostagent/systemd", "hostagent/doctor", "hostagent/hypervisor"},
 	},
 	{
