@@ -69,10 +69,11 @@ func pickDevices(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 		return nil
 	}
 	used := func(d *model.Device) bool { return d.Pool().Account != "" }
-	free, preferred := freeDevicesOf(tx, b.Host), used
+	free, preferred := freeDevicesOf(tx, b.Host), func(*model.Device) bool { return true }
 	if b.Pinning.IsSet() { // its NUMA node matters more
 		free = slices.Values(nearDevices(tx, b, firstThose(slices.Collect(free), used)))
-		preferred = func(*model.Device) bool { return true }
+	} else if slices.ContainsFunc(usage(tx, b.Host).Devices, func(f model.FreeDevices) bool { return f.Account == i.Account }) {
+		preferred = used // otherwise the search would read all of the host's devices in vain
 	}
 	for _, need := range i.Devices {
 		var first, others []model.DeviceRef
