@@ -88,7 +88,10 @@ func (s *serverProcess) ready() error {
 	case !s.caughtUp.Load():
 		return errors.New("this server is still catching up with the leader")
 	}
-	return nil
+	for range store.Accounts.List(s.node.Stale()) {
+		return nil
+	}
+	return errors.New("the operator's account is still being created")
 }
 
 // catchUp waits until this server has what was committed before it started.
