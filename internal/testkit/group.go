@@ -21,6 +21,7 @@ const (
 	GroupLab       Group = "lab"
 	GroupMigration Group = "migration"
 	GroupMutants   Group = "mutants"
+	GroupNetwork   Group = "network"
 	GroupPacker    Group = "packer"
 	GroupScaling   Group = "scaling"
 	GroupStorage   Group = "storage"

@@ -72,6 +72,11 @@ var groups = []group{
 		covers: []string{"internal/nemesis"},
 	},
 	{
+		name: testkit.GroupNetwork, about: "IPv6, BGP, encrypted tunnels, VPN clients, ACME, PrivateLink and mirroring", minutes: 15,
+		prepare: []string{install + "long-network"},
+		covers:  []string{"netplane", "hostagent/hostnet", "hostagent/dns", "hostagent/balancer"},
+	},
+	{
 		name: testkit.GroupPacker, about: "Packer builds an image from a real Debian guest", minutes: 15,
 		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian"},
 		covers:  []string{"hostagent/snapshot", "deploy/build-debian-image.sh"},
