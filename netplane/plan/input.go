@@ -48,9 +48,10 @@ type Host struct {
 type VPC struct {
 	ID         string // vpc-...
 	CIDRs      []netip.Prefix
-	Subnets    []Subnet    // at least those with an interface here
-	Interfaces []Interface // on this host only
-	Remotes    []Remote    // those on other hosts
+	CIDRs6     []netip.Prefix // its IPv6 blocks; without one, nothing of IPv6 is planned
+	Subnets    []Subnet       // at least those with an interface here
+	Interfaces []Interface    // on this host only
+	Remotes    []Remote       // those on other hosts
 	// Groups has every group that an interface here is in, or that a rule of such a
 	// group names.
 	Groups          []Group
@@ -66,6 +67,7 @@ type VPC struct {
 type Subnet struct {
 	ID     string // subnet-...
 	CIDR   netip.Prefix
+	CIDR6  netip.Prefix // its IPv6 block; invalid when it has none
 	Router netip.Addr
 	// Routes are those of the subnet's route table besides the local ones. Without one to
 	// the internet gateway an interface's public addresses are not put into force.
@@ -84,7 +86,9 @@ type Interface struct {
 	PrivateIP       netip.Addr
 	PublicIP        netip.Addr // invalid when there is none
 	Secondary       []PrivateAddress
-	Groups          []string // security group ids
+	IPv6            []netip.Addr   // addresses in its subnet's CIDR6
+	Prefixes6       []netip.Prefix // delegated prefixes in its subnet's CIDR6
+	Groups          []string       // security group ids
 	SourceDestCheck bool
 	Rate            Rate   // of the whole instance
 	Instance        string // whose interfaces share its rate
@@ -107,21 +111,24 @@ func (i Interface) Boxed() bool { return i.NAT || i.Connect }
 // there is one.
 type PrivateAddress struct{ IP, Public netip.Addr }
 
-// Addresses are all addresses of the interface, the primary one first.
+// Addresses are all IPv4 addresses of the interface, the primary one first.
 func (i Interface) Addresses() []PrivateAddress {
 	return append([]PrivateAddress{{i.PrivateIP, i.PublicIP}}, i.Secondary...)
 }
 
 // SubnetRoute is a route of a route table.
 type SubnetRoute struct {
-	To netip.Prefix
-	// Target is TargetInternet, eni-... or pcx-.... What the VPC doesn't have, or no host
-	// has at the moment, is a blackhole.
+	To netip.Prefix // of either family
+	// Target is TargetInternet, TargetEgressOnly, eni-... or pcx-.... What the VPC doesn't have,
+	// or no host has at the moment, is a blackhole.
 	Target string
 }
 
 // TargetInternet is the internet gateway of the VPC.
 const TargetInternet = "igw"
+
+// TargetEgressOnly is the egress-only internet gateway of the VPC. It carries only IPv6.
+const TargetEgressOnly = "eigw"
 
 // ToInternet is the route of a public subnet.
 func ToInternet() SubnetRoute {
@@ -130,9 +137,9 @@ func ToInternet() SubnetRoute {
 
 // Peering joins the VPC to another one.
 type Peering struct {
-	ID    string // pcx-...
-	VPC   string // the other one
-	CIDRs []netip.Prefix
+	ID    string         // pcx-...
+	VPC   string         // the other one
+	CIDRs []netip.Prefix // of both families
 }
 
 // PrefixList is a managed prefix list.
@@ -163,11 +170,13 @@ type Remote struct {
 	MAC       net.HardwareAddr
 	PrivateIP netip.Addr
 	Secondary []netip.Addr
-	Host      netip.Addr // the other host's Underlay
-	Port      int        // its TunnelPort; 0 when nobody said
+	IPv6      []netip.Addr
+	Prefixes6 []netip.Prefix // delegated
+	Host      netip.Addr     // the other host's Underlay
+	Port      int            // its TunnelPort; 0 when nobody said
 }
 
-// Addresses are all private addresses of the interface, the primary one first.
+// Addresses are all private IPv4 addresses of the interface, the primary one first.
 func (r Remote) Addresses() []netip.Addr { return append([]netip.Addr{r.PrivateIP}, r.Secondary...) }
 
 // Group is a security group.
@@ -175,7 +184,8 @@ type Group struct {
 	ID      string // sg-...
 	Ingress []Rule
 	Egress  []Rule
-	// Members are all private addresses of the VPC in the group, on whatever host.
+	// Members are all IPv4 and IPv6 addresses of the VPC in the group, on whatever host. A delegated
+	// prefix is listed as its first address.
 	Members []netip.Addr
 	// VPC is the peered one that the group is of; empty for this one. Of such a group
 	// there are members alone.
@@ -184,10 +194,11 @@ type Group struct {
 
 // Protocol numbers that rules treat specially.
 const (
-	ProtocolAll  = -1
-	ProtocolICMP = 1
-	ProtocolTCP  = 6
-	ProtocolUDP  = 17
+	ProtocolAll    = -1
+	ProtocolICMP   = 1
+	ProtocolTCP    = 6
+	ProtocolUDP    = 17
+	ProtocolICMPv6 = 58
 )
 
 // Rule is one permission. Exactly one of CIDR, Group and PrefixList says who the peer is.
@@ -196,7 +207,7 @@ type Rule struct {
 	Protocol int    // IANA number, or ProtocolAll
 	// FromPort and ToPort are an inclusive range for TCP and UDP; -1 and -1 mean all.
 	FromPort, ToPort int
-	// ICMPType and ICMPCode are for ICMP alone; -1 means any.
+	// ICMPType and ICMPCode are only for ICMP and ICMPv6; -1 means any.
 	ICMPType, ICMPCode int
 	CIDR               netip.Prefix
 	Group              string

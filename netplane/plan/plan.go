@@ -32,6 +32,20 @@ var (
 	broadcast = netip.MustParseAddr("255.255.255.255")
 )
 
+// IPv6 addresses inside the namespace of a VPC that has an IPv6 block.
+var (
+	// MetadataAddress6, DNSAddress6 and TimeAddress6 are on lo, like their IPv4 counterparts.
+	MetadataAddress6 = netip.MustParseAddr("fd00:ec2::254")
+	DNSAddress6      = netip.MustParseAddr("fd00:ec2::253")
+	TimeAddress6     = netip.MustParseAddr("fd00:ec2::123")
+	// RouterLinkLocal is the router's address on the bridge of every subnet that has an IPv6 block.
+	// Router advertisements and DHCPv6 answers come from it.
+	RouterLinkLocal = netip.MustParseAddr("fe80::1")
+)
+
+// RouterMAC is the MAC of every bridge of a VPC, on every host.
+func RouterMAC(vpcID string) net.HardwareAddr { return derivedMAC(vpcID, "router") }
+
 // GatewayLink is the namespace's end of the link to the host.
 const GatewayLink = "gw"
 
@@ -170,7 +184,7 @@ type nsBuilder struct {
 }
 
 func newBuilder(h Host, v VPC) *nsBuilder {
-	n := &nsBuilder{host: h, vpc: v.clone(), taps: TapPattern(h.Prefix), router: derivedMAC(v.ID, "router"), grouped: map[string]bool{}}
+	n := &nsBuilder{host: h, vpc: v.clone(), taps: TapPattern(h.Prefix), router: RouterMAC(v.ID), grouped: map[string]bool{}}
 	n.loose = n.vpc.unchecked()
 	for _, g := range n.vpc.Groups {
 		n.grouped[g.ID] = true
