@@ -100,6 +100,8 @@ type Interface struct {
 	Connect bool
 	// Balancer says, with Connect, that it is a load balancer's node, which also takes connections.
 	Balancer bool
+	// DenyInternet6 says, with Balancer, that the node accepts IPv6 connections only from its VPC and from peered VPCs.
+	DenyInternet6 bool
 	// VPCEndpoint says, with Connect, that it is a node of a VPC endpoint, which accepts connections on port 443.
 	VPCEndpoint bool
 }

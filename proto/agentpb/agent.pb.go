@@ -3327,6 +3327,7 @@ type Balancer struct {
 	Listeners     []*Balancer_Listener    `protobuf:"bytes,3,rep,name=listeners,proto3" json:"listeners,omitempty"`
 	Groups        []*Balancer_TargetGroup `protobuf:"bytes,4,rep,name=groups,proto3" json:"groups,omitempty"`
 	Peers         map[string]string       `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // the hosts of its other nodes: address and port of their tunnels, by id
+	DualStack     bool                    `protobuf:"varint,1020,opt,name=dual_stack,json=dualStack,proto3" json:"dual_stack,omitempty"`                                              // it also listens on IPv6; needs the feature ipv6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3394,6 +3395,13 @@ func (x *Balancer) GetPeers() map[string]string {
 		return x.Peers
 	}
 	return nil
+}
+
+func (x *Balancer) GetDualStack() bool {
+	if x != nil {
+		return x.DualStack
+	}
+	return false
 }
 
 // NodeStatus is what a node of a load balancer has found.
@@ -11987,7 +11995,7 @@ const file_agent_proto_rawDesc = "" +
 	"\adeleted\x18\xaa\x01 \x01(\bR\adeleted\x12\x1b\n" +
 	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\x124\n" +
 	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\x12\"\n" +
-	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\"\xb0\x11\n" +
+	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\"\xd0\x11\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -11995,7 +12003,9 @@ const file_agent_proto_rawDesc = "" +
 	"attributes\x12>\n" +
 	"\tlisteners\x18\x03 \x03(\v2 .mica.agent.v1.Balancer.ListenerR\tlisteners\x12;\n" +
 	"\x06groups\x18\x04 \x03(\v2#.mica.agent.v1.Balancer.TargetGroupR\x06groups\x128\n" +
-	"\x05peers\x18\x05 \x03(\v2\".mica.agent.v1.Balancer.PeersEntryR\x05peers\x1a=\n" +
+	"\x05peers\x18\x05 \x03(\v2\".mica.agent.v1.Balancer.PeersEntryR\x05peers\x12\x1e\n" +
+	"\n" +
+	"dual_stack\x18\xfc\a \x01(\bR\tdualStack\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +

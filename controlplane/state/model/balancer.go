@@ -29,6 +29,8 @@ type LoadBalancer struct {
 	Created    time.Time
 	Tags       Tags
 	Settings   map[string]string `since:"9"` // see AllAttributes
+	// DualStack says that each node also has an IPv6 address.
+	DualStack bool `since:"11"`
 }
 
 // BalancerSubnet is where a load balancer has an address.
@@ -37,6 +39,7 @@ type BalancerSubnet struct {
 	Zone       string
 	Allocation string     // of an Elastic IP that its user chose, or empty
 	Address    netip.Addr // that its user chose; the zero Addr if not
+	IPv6       netip.Addr `since:"11"` // likewise
 }
 
 // Listener is a port of a load balancer, with what is done if no rule matches.
@@ -160,6 +163,8 @@ type TargetGroup struct {
 	Created    time.Time
 	Tags       Tags
 	Settings   map[string]string `since:"9"` // see AllAttributes
+	// IPv6 says that targets are reached at IPv6 addresses. Only a dual-stack load balancer can use the group.
+	IPv6 bool `since:"11"`
 }
 
 // HealthCheck is how a target group's targets are looked at.
