@@ -19,6 +19,10 @@ const (
 	FeatureDedicatedCores = "dedicated-cores"
 	// FeatureCPUModel: the agent reports its Processor, and guests get the CPUModel of their Boot's Hardware.
 	FeatureCPUModel = "cpu-model"
+	// FeatureEncryptedTunnels: the agent follows the TunnelEncryption.
+	FeatureEncryptedTunnels = "encrypted-tunnels"
+	// FeatureMirroring: the agent copies the traffic of its guests' interfaces as their mirror sessions say.
+	FeatureMirroring = "traffic-mirroring"
 	// FeatureLoad: the agent answers ReadLoad.
 	FeatureLoad = "load"
 	// FeatureHostDevices: the host reports its devices, and gives guests those in their Boot.

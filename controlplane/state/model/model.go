@@ -175,6 +175,8 @@ type Host struct {
 	RepositoryPlace string `since:"2"`
 	// LANs says which of the operator's LANs guests can join there.
 	LANs HostLANs `since:"10"`
+	// Encryption is the state of its encrypted tunnels.
+	Encryption HostEncryption `since:"11"`
 
 	// Nodes is its topology as it registered. VCPUs and MemoryMiB exclude the dedicated cores and all huge pages.
 	// CoresProblem says why a part of its setting dedicated-cpus has no effect.

@@ -139,6 +139,22 @@ var (
 
 	RemovedHosts = Define("removed_hosts", func(r *model.RemovedHost) string { return r.ID })
 
+	TunnelEncryption = Define("tunnel_encryption", func(r *model.TunnelEncryption) string { return r.ID }).Since(11)
+
+	MirrorTargets = Define("mirror_targets", func(r *model.MirrorTarget) string { return r.ID },
+		by("account", func(r *model.MirrorTarget) string { return r.Account }),
+		by("interface", func(r *model.MirrorTarget) string { return r.Interface })).Since(11)
+	MirrorFilters = Define("mirror_filters", func(r *model.MirrorFilter) string { return r.ID },
+		by("account", func(r *model.MirrorFilter) string { return r.Account })).Since(11)
+	MirrorRules = Define("mirror_rules", func(r *model.MirrorRule) string { return r.ID },
+		by("account", func(r *model.MirrorRule) string { return r.Account }),
+		by("filter", func(r *model.MirrorRule) string { return r.Filter })).Since(11)
+	MirrorSessions = Define("mirror_sessions", func(r *model.MirrorSession) string { return r.ID },
+		by("account", func(r *model.MirrorSession) string { return r.Account }),
+		by("interface", func(r *model.MirrorSession) string { return r.Interface }),
+		by("target", func(r *model.MirrorSession) string { return r.Target }),
+		by("filter", func(r *model.MirrorSession) string { return r.Filter })).Since(11)
+
 	CPUSettings       = Define("cpu_settings", func(r *model.CPUSetting) string { return r.ID }).Since(10)
 	RebalanceSettings = Define("rebalance_settings", func(r *model.RebalanceSettings) string { return r.ID }).Since(10)
 	RebalanceMoves    = Define("rebalance_moves", func(r *model.RebalanceMove) string { return r.ID },

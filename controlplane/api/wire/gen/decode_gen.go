@@ -2070,6 +2070,152 @@ func (v *CreateTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateTrafficMirrorFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Description":
+			v.Description = d.Text(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTrafficMirrorFilterRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "TrafficDirection":
+			v.TrafficDirection = d.Enum(k, valuesTrafficDirection)
+		case "RuleNumber":
+			v.RuleNumber = d.Int(k, 32)
+		case "RuleAction":
+			v.RuleAction = d.Enum(k, valuesTrafficMirrorRuleAction)
+		case "DestinationPortRange":
+			if e := new(TrafficMirrorPortRangeRequest); d.Given(e, k) {
+				v.DestinationPortRange = e
+			}
+		case "SourcePortRange":
+			if e := new(TrafficMirrorPortRangeRequest); d.Given(e, k) {
+				v.SourcePortRange = e
+			}
+		case "Protocol":
+			v.Protocol = d.Int(k, 32)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "SourceCidrBlock":
+			v.SourceCidrBlock = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorFilterId != nil, n, "TrafficMirrorFilterId")
+	d.Require(v.TrafficDirection != nil, n, "TrafficDirection")
+	d.Require(v.RuleNumber != nil, n, "RuleNumber")
+	d.Require(v.RuleAction != nil, n, "RuleAction")
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.SourceCidrBlock != nil, n, "SourceCidrBlock")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "TrafficMirrorTargetId":
+			v.TrafficMirrorTargetId = d.String(k)
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "PacketLength":
+			v.PacketLength = d.Int(k, 32)
+		case "SessionNumber":
+			v.SessionNumber = d.Int(k, 32)
+		case "VirtualNetworkId":
+			v.VirtualNetworkId = d.Int(k, 32)
+		case "Description":
+			v.Description = d.Text(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.NetworkInterfaceId != nil, n, "NetworkInterfaceId")
+	d.Require(v.TrafficMirrorTargetId != nil, n, "TrafficMirrorTargetId")
+	d.Require(v.TrafficMirrorFilterId != nil, n, "TrafficMirrorFilterId")
+	d.Require(v.SessionNumber != nil, n, "SessionNumber")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "NetworkLoadBalancerArn":
+			v.NetworkLoadBalancerArn = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "GatewayLoadBalancerEndpointId":
+			v.GatewayLoadBalancerEndpointId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreateVolumePermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -2832,6 +2978,70 @@ func (v *DeleteTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTrafficMirrorFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorFilterId != nil, n, "TrafficMirrorFilterId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTrafficMirrorFilterRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterRuleId":
+			v.TrafficMirrorFilterRuleId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorFilterRuleId != nil, n, "TrafficMirrorFilterRuleId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorSessionId":
+			v.TrafficMirrorSessionId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorSessionId != nil, n, "TrafficMirrorSessionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorTargetId":
+			v.TrafficMirrorTargetId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorTargetId != nil, n, "TrafficMirrorTargetId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -4791,6 +5001,136 @@ func (v *DescribeTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrafficMirrorFilterRulesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterRuleId":
+			v.TrafficMirrorFilterRuleIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TrafficMirrorFilterRuleIds = append(v.TrafficMirrorFilterRuleIds, *e)
+				}
+			}
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrafficMirrorFiltersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TrafficMirrorFilterIds = append(v.TrafficMirrorFilterIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrafficMirrorSessionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorSessionId":
+			v.TrafficMirrorSessionIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TrafficMirrorSessionIds = append(v.TrafficMirrorSessionIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeTrafficMirrorTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorTargetId":
+			v.TrafficMirrorTargetIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.TrafficMirrorTargetIds = append(v.TrafficMirrorTargetIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
 		case "NextToken":
 			v.NextToken = d.String(k)
 		default:
@@ -8845,6 +9185,116 @@ func (v *ModifySubnetAttributeRequest) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ModifyTrafficMirrorFilterNetworkServicesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "AddNetworkService":
+			v.AddNetworkServices = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesTrafficMirrorNetworkService); e != nil {
+					v.AddNetworkServices = append(v.AddNetworkServices, *e)
+				}
+			}
+		case "RemoveNetworkService":
+			v.RemoveNetworkServices = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesTrafficMirrorNetworkService); e != nil {
+					v.RemoveNetworkServices = append(v.RemoveNetworkServices, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorFilterId != nil, n, "TrafficMirrorFilterId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTrafficMirrorFilterRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorFilterRuleId":
+			v.TrafficMirrorFilterRuleId = d.String(k)
+		case "TrafficDirection":
+			v.TrafficDirection = d.Enum(k, valuesTrafficDirection)
+		case "RuleNumber":
+			v.RuleNumber = d.Int(k, 32)
+		case "RuleAction":
+			v.RuleAction = d.Enum(k, valuesTrafficMirrorRuleAction)
+		case "DestinationPortRange":
+			if e := new(TrafficMirrorPortRangeRequest); d.Given(e, k) {
+				v.DestinationPortRange = e
+			}
+		case "SourcePortRange":
+			if e := new(TrafficMirrorPortRangeRequest); d.Given(e, k) {
+				v.SourcePortRange = e
+			}
+		case "Protocol":
+			v.Protocol = d.Int(k, 32)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "SourceCidrBlock":
+			v.SourceCidrBlock = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "RemoveField":
+			v.RemoveFields = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesTrafficMirrorFilterRuleField); e != nil {
+					v.RemoveFields = append(v.RemoveFields, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorFilterRuleId != nil, n, "TrafficMirrorFilterRuleId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrafficMirrorSessionId":
+			v.TrafficMirrorSessionId = d.String(k)
+		case "TrafficMirrorTargetId":
+			v.TrafficMirrorTargetId = d.String(k)
+		case "TrafficMirrorFilterId":
+			v.TrafficMirrorFilterId = d.String(k)
+		case "PacketLength":
+			v.PacketLength = d.Int(k, 32)
+		case "SessionNumber":
+			v.SessionNumber = d.Int(k, 32)
+		case "VirtualNetworkId":
+			v.VirtualNetworkId = d.Int(k, 32)
+		case "Description":
+			v.Description = d.Text(k)
+		case "RemoveField":
+			v.RemoveFields = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesTrafficMirrorSessionField); e != nil {
+					v.RemoveFields = append(v.RemoveFields, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TrafficMirrorSessionId != nil, n, "TrafficMirrorSessionId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ModifyVolumeAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -11097,6 +11547,21 @@ func (v *TotalLocalStorageGBRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TrafficMirrorPortRangeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "FromPort":
+			v.FromPort = d.Int(k, 32)
+		case "ToPort":
+			v.ToPort = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -11475,6 +11940,16 @@ var valuesTargetStorageTier = []string{"archive"}
 var valuesTenancy = []string{"default", "dedicated", "host"}
 
 var valuesTpmSupportValues = []string{"v2.0"}
+
+var valuesTrafficDirection = []string{"ingress", "egress"}
+
+var valuesTrafficMirrorFilterRuleField = []string{"destination-port-range", "source-port-range", "protocol", "description"}
+
+var valuesTrafficMirrorNetworkService = []string{"amazon-dns"}
+
+var valuesTrafficMirrorRuleAction = []string{"accept", "reject"}
+
+var valuesTrafficMirrorSessionField = []string{"packet-length", "description", "virtual-network-id"}
 
 var valuesTrafficType = []string{"ACCEPT", "REJECT", "ALL"}
 
@@ -12349,6 +12824,102 @@ func (v *CreateTagsRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorFilterRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorFilterRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTrafficMirrorFilterRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorFilterRuleRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorFilterRuleRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTrafficMirrorFilterRuleRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorSessionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorSessionRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTrafficMirrorSessionRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorTargetRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateTrafficMirrorTargetRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateTrafficMirrorTargetRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVolumeRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -12699,6 +13270,42 @@ func (v *DeleteTagsRequest) RequestTags() (out []query.Tag) {
 	}
 	return out
 }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorFilterRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorFilterRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorFilterRuleRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorFilterRuleRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorSessionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorSessionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorTargetRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteTrafficMirrorTargetRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteVolumeRequest) AsksDryRun() (asked, has bool) {
@@ -13269,6 +13876,46 @@ func (v *DescribeTagsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorFilterRulesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorFilterRulesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorFiltersRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorFiltersRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorSessionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorSessionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorTargetsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeTrafficMirrorTargetsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVolumeAttributeRequest) AsksDryRun() (asked, has bool) {
@@ -14099,6 +14746,36 @@ func (v *ModifySubnetAttributeRequest) AsksDryRun() (asked, has bool) { return f
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ModifySubnetAttributeRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorFilterNetworkServicesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorFilterNetworkServicesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorFilterRuleRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorFilterRuleRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorSessionRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyTrafficMirrorSessionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVolumeAttributeRequest) AsksDryRun() (asked, has bool) {

@@ -1558,6 +1558,62 @@ func (v *CreateSubnetResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CreateTrafficMirrorFilterResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilter != nil {
+		b = append(b, "<trafficMirrorFilter>"...)
+		b = v.TrafficMirrorFilter.AppendXML(b)
+		b = append(b, "</trafficMirrorFilter>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTrafficMirrorFilterRuleResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilterRule != nil {
+		b = append(b, "<trafficMirrorFilterRule>"...)
+		b = v.TrafficMirrorFilterRule.AppendXML(b)
+		b = append(b, "</trafficMirrorFilterRule>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTrafficMirrorSessionResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorSession != nil {
+		b = append(b, "<trafficMirrorSession>"...)
+		b = v.TrafficMirrorSession.AppendXML(b)
+		b = append(b, "</trafficMirrorSession>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateTrafficMirrorTargetResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorTarget != nil {
+		b = append(b, "<trafficMirrorTarget>"...)
+		b = v.TrafficMirrorTarget.AppendXML(b)
+		b = append(b, "</trafficMirrorTarget>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CreateVolumePermission) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1933,6 +1989,42 @@ func (v *DeleteSubnetCidrReservationResult) AppendXML(b []byte) []byte {
 		b = v.DeletedSubnetCidrReservation.AppendXML(b)
 		b = append(b, "</deletedSubnetCidrReservation>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTrafficMirrorFilterResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorFilterId>", v.TrafficMirrorFilterId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTrafficMirrorFilterRuleResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorFilterRuleId>", v.TrafficMirrorFilterRuleId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTrafficMirrorSessionResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorSessionId>", v.TrafficMirrorSessionId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteTrafficMirrorTargetResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorTargetId>", v.TrafficMirrorTargetId)
 	return b
 }
 
@@ -3128,6 +3220,78 @@ func (v *DescribeTagsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</tagSet>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrafficMirrorFilterRulesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilterRules != nil {
+		b = append(b, "<trafficMirrorFilterRuleSet>"...)
+		for _, e := range v.TrafficMirrorFilterRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</trafficMirrorFilterRuleSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrafficMirrorFiltersResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilters != nil {
+		b = append(b, "<trafficMirrorFilterSet>"...)
+		for _, e := range v.TrafficMirrorFilters {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</trafficMirrorFilterSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrafficMirrorSessionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorSessions != nil {
+		b = append(b, "<trafficMirrorSessionSet>"...)
+		for _, e := range v.TrafficMirrorSessions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</trafficMirrorSessionSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeTrafficMirrorTargetsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorTargets != nil {
+		b = append(b, "<trafficMirrorTargetSet>"...)
+		for _, e := range v.TrafficMirrorTargets {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</trafficMirrorTargetSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -8255,6 +8419,45 @@ func (v *ModifySpotFleetRequestResponse) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ModifyTrafficMirrorFilterNetworkServicesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilter != nil {
+		b = append(b, "<trafficMirrorFilter>"...)
+		b = v.TrafficMirrorFilter.AppendXML(b)
+		b = append(b, "</trafficMirrorFilter>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyTrafficMirrorFilterRuleResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorFilterRule != nil {
+		b = append(b, "<trafficMirrorFilterRule>"...)
+		b = v.TrafficMirrorFilterRule.AppendXML(b)
+		b = append(b, "</trafficMirrorFilterRule>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyTrafficMirrorSessionResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrafficMirrorSession != nil {
+		b = append(b, "<trafficMirrorSession>"...)
+		b = v.TrafficMirrorSession.AppendXML(b)
+		b = append(b, "</trafficMirrorSession>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ModifyVolumeResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -11279,6 +11482,146 @@ func (v *TotalLocalStorageGB) AppendXML(b []byte) []byte {
 	}
 	b = xmlenc.Float(b, "<min>", v.Min)
 	b = xmlenc.Float(b, "<max>", v.Max)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrafficMirrorFilter) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorFilterId>", v.TrafficMirrorFilterId)
+	if v.IngressFilterRules != nil {
+		b = append(b, "<ingressFilterRuleSet>"...)
+		for _, e := range v.IngressFilterRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ingressFilterRuleSet>"...)
+	}
+	if v.EgressFilterRules != nil {
+		b = append(b, "<egressFilterRuleSet>"...)
+		for _, e := range v.EgressFilterRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</egressFilterRuleSet>"...)
+	}
+	if v.NetworkServices != nil {
+		b = append(b, "<networkServiceSet>"...)
+		for _, e := range v.NetworkServices {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</networkServiceSet>"...)
+	}
+	b = xmlenc.String(b, "<description>", v.Description)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrafficMirrorFilterRule) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorFilterRuleId>", v.TrafficMirrorFilterRuleId)
+	b = xmlenc.String(b, "<trafficMirrorFilterId>", v.TrafficMirrorFilterId)
+	b = xmlenc.String(b, "<trafficDirection>", v.TrafficDirection)
+	b = xmlenc.Int(b, "<ruleNumber>", v.RuleNumber)
+	b = xmlenc.String(b, "<ruleAction>", v.RuleAction)
+	b = xmlenc.Int(b, "<protocol>", v.Protocol)
+	if v.DestinationPortRange != nil {
+		b = append(b, "<destinationPortRange>"...)
+		b = v.DestinationPortRange.AppendXML(b)
+		b = append(b, "</destinationPortRange>"...)
+	}
+	if v.SourcePortRange != nil {
+		b = append(b, "<sourcePortRange>"...)
+		b = v.SourcePortRange.AppendXML(b)
+		b = append(b, "</sourcePortRange>"...)
+	}
+	b = xmlenc.String(b, "<destinationCidrBlock>", v.DestinationCidrBlock)
+	b = xmlenc.String(b, "<sourceCidrBlock>", v.SourceCidrBlock)
+	b = xmlenc.String(b, "<description>", v.Description)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrafficMirrorPortRange) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<fromPort>", v.FromPort)
+	b = xmlenc.Int(b, "<toPort>", v.ToPort)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrafficMirrorSession) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorSessionId>", v.TrafficMirrorSessionId)
+	b = xmlenc.String(b, "<trafficMirrorTargetId>", v.TrafficMirrorTargetId)
+	b = xmlenc.String(b, "<trafficMirrorFilterId>", v.TrafficMirrorFilterId)
+	b = xmlenc.String(b, "<networkInterfaceId>", v.NetworkInterfaceId)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	b = xmlenc.Int(b, "<packetLength>", v.PacketLength)
+	b = xmlenc.Int(b, "<sessionNumber>", v.SessionNumber)
+	b = xmlenc.Int(b, "<virtualNetworkId>", v.VirtualNetworkId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TrafficMirrorTarget) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trafficMirrorTargetId>", v.TrafficMirrorTargetId)
+	b = xmlenc.String(b, "<networkInterfaceId>", v.NetworkInterfaceId)
+	b = xmlenc.String(b, "<networkLoadBalancerArn>", v.NetworkLoadBalancerArn)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.String(b, "<ownerId>", v.OwnerId)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<gatewayLoadBalancerEndpointId>", v.GatewayLoadBalancerEndpointId)
 	return b
 }
 

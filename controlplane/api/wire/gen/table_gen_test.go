@@ -758,6 +758,51 @@ var table = wiretest.Table{
 	"DescribeFlowLogs": func() (query.Decodable, protocol.Output) {
 		return new(gen.DescribeFlowLogsRequest), new(gen.DescribeFlowLogsResult)
 	},
+	"CreateTrafficMirrorTarget": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateTrafficMirrorTargetRequest), new(gen.CreateTrafficMirrorTargetResult)
+	},
+	"DeleteTrafficMirrorTarget": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteTrafficMirrorTargetRequest), new(gen.DeleteTrafficMirrorTargetResult)
+	},
+	"DescribeTrafficMirrorTargets": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeTrafficMirrorTargetsRequest), new(gen.DescribeTrafficMirrorTargetsResult)
+	},
+	"CreateTrafficMirrorFilter": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateTrafficMirrorFilterRequest), new(gen.CreateTrafficMirrorFilterResult)
+	},
+	"DeleteTrafficMirrorFilter": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteTrafficMirrorFilterRequest), new(gen.DeleteTrafficMirrorFilterResult)
+	},
+	"DescribeTrafficMirrorFilters": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeTrafficMirrorFiltersRequest), new(gen.DescribeTrafficMirrorFiltersResult)
+	},
+	"ModifyTrafficMirrorFilterNetworkServices": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyTrafficMirrorFilterNetworkServicesRequest), new(gen.ModifyTrafficMirrorFilterNetworkServicesResult)
+	},
+	"CreateTrafficMirrorFilterRule": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateTrafficMirrorFilterRuleRequest), new(gen.CreateTrafficMirrorFilterRuleResult)
+	},
+	"DeleteTrafficMirrorFilterRule": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteTrafficMirrorFilterRuleRequest), new(gen.DeleteTrafficMirrorFilterRuleResult)
+	},
+	"DescribeTrafficMirrorFilterRules": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeTrafficMirrorFilterRulesRequest), new(gen.DescribeTrafficMirrorFilterRulesResult)
+	},
+	"ModifyTrafficMirrorFilterRule": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyTrafficMirrorFilterRuleRequest), new(gen.ModifyTrafficMirrorFilterRuleResult)
+	},
+	"CreateTrafficMirrorSession": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateTrafficMirrorSessionRequest), new(gen.CreateTrafficMirrorSessionResult)
+	},
+	"DeleteTrafficMirrorSession": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteTrafficMirrorSessionRequest), new(gen.DeleteTrafficMirrorSessionResult)
+	},
+	"DescribeTrafficMirrorSessions": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeTrafficMirrorSessionsRequest), new(gen.DescribeTrafficMirrorSessionsResult)
+	},
+	"ModifyTrafficMirrorSession": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyTrafficMirrorSessionRequest), new(gen.ModifyTrafficMirrorSessionResult)
+	},
 	"CreateNetworkInsightsPath": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateNetworkInsightsPathRequest), new(gen.CreateNetworkInsightsPathResult)
 	},

@@ -1329,6 +1329,80 @@ type CreateTagsRequest struct {
 	Tags      []*Tag
 }
 
+// CreateTrafficMirrorFilterRequest is the structure of that name in the model.
+type CreateTrafficMirrorFilterRequest struct {
+	Description       *string
+	TagSpecifications []*TagSpecification
+	DryRun            *bool
+	ClientToken       *string
+}
+
+// CreateTrafficMirrorFilterResult is the structure of that name in the model.
+type CreateTrafficMirrorFilterResult struct {
+	TrafficMirrorFilter *TrafficMirrorFilter `xml:"trafficMirrorFilter"`
+	ClientToken         *string              `xml:"clientToken"`
+}
+
+// CreateTrafficMirrorFilterRuleRequest is the structure of that name in the model.
+type CreateTrafficMirrorFilterRuleRequest struct {
+	TrafficMirrorFilterId *string
+	TrafficDirection      *string
+	RuleNumber            *int64
+	RuleAction            *string
+	DestinationPortRange  *TrafficMirrorPortRangeRequest
+	SourcePortRange       *TrafficMirrorPortRangeRequest
+	Protocol              *int64
+	DestinationCidrBlock  *string
+	SourceCidrBlock       *string
+	Description           *string
+	DryRun                *bool
+	ClientToken           *string
+	TagSpecifications     []*TagSpecification
+}
+
+// CreateTrafficMirrorFilterRuleResult is the structure of that name in the model.
+type CreateTrafficMirrorFilterRuleResult struct {
+	TrafficMirrorFilterRule *TrafficMirrorFilterRule `xml:"trafficMirrorFilterRule"`
+	ClientToken             *string                  `xml:"clientToken"`
+}
+
+// CreateTrafficMirrorSessionRequest is the structure of that name in the model.
+type CreateTrafficMirrorSessionRequest struct {
+	NetworkInterfaceId    *string
+	TrafficMirrorTargetId *string
+	TrafficMirrorFilterId *string
+	PacketLength          *int64
+	SessionNumber         *int64
+	VirtualNetworkId      *int64
+	Description           *string
+	TagSpecifications     []*TagSpecification
+	DryRun                *bool
+	ClientToken           *string
+}
+
+// CreateTrafficMirrorSessionResult is the structure of that name in the model.
+type CreateTrafficMirrorSessionResult struct {
+	TrafficMirrorSession *TrafficMirrorSession `xml:"trafficMirrorSession"`
+	ClientToken          *string               `xml:"clientToken"`
+}
+
+// CreateTrafficMirrorTargetRequest is the structure of that name in the model.
+type CreateTrafficMirrorTargetRequest struct {
+	NetworkInterfaceId            *string
+	NetworkLoadBalancerArn        *string
+	Description                   *string
+	TagSpecifications             []*TagSpecification
+	DryRun                        *bool
+	ClientToken                   *string
+	GatewayLoadBalancerEndpointId *string
+}
+
+// CreateTrafficMirrorTargetResult is the structure of that name in the model.
+type CreateTrafficMirrorTargetResult struct {
+	TrafficMirrorTarget *TrafficMirrorTarget `xml:"trafficMirrorTarget"`
+	ClientToken         *string              `xml:"clientToken"`
+}
+
 // CreateVolumePermission is the structure of that name in the model.
 type CreateVolumePermission struct {
 	UserId *string `xml:"userId"`
@@ -1756,6 +1830,50 @@ type DeleteTagsRequest struct {
 	DryRun    *bool
 	Resources []string
 	Tags      []*Tag
+}
+
+// DeleteTrafficMirrorFilterRequest is the structure of that name in the model.
+type DeleteTrafficMirrorFilterRequest struct {
+	TrafficMirrorFilterId *string
+	DryRun                *bool
+}
+
+// DeleteTrafficMirrorFilterResult is the structure of that name in the model.
+type DeleteTrafficMirrorFilterResult struct {
+	TrafficMirrorFilterId *string `xml:"trafficMirrorFilterId"`
+}
+
+// DeleteTrafficMirrorFilterRuleRequest is the structure of that name in the model.
+type DeleteTrafficMirrorFilterRuleRequest struct {
+	TrafficMirrorFilterRuleId *string
+	DryRun                    *bool
+}
+
+// DeleteTrafficMirrorFilterRuleResult is the structure of that name in the model.
+type DeleteTrafficMirrorFilterRuleResult struct {
+	TrafficMirrorFilterRuleId *string `xml:"trafficMirrorFilterRuleId"`
+}
+
+// DeleteTrafficMirrorSessionRequest is the structure of that name in the model.
+type DeleteTrafficMirrorSessionRequest struct {
+	TrafficMirrorSessionId *string
+	DryRun                 *bool
+}
+
+// DeleteTrafficMirrorSessionResult is the structure of that name in the model.
+type DeleteTrafficMirrorSessionResult struct {
+	TrafficMirrorSessionId *string `xml:"trafficMirrorSessionId"`
+}
+
+// DeleteTrafficMirrorTargetRequest is the structure of that name in the model.
+type DeleteTrafficMirrorTargetRequest struct {
+	TrafficMirrorTargetId *string
+	DryRun                *bool
+}
+
+// DeleteTrafficMirrorTargetResult is the structure of that name in the model.
+type DeleteTrafficMirrorTargetResult struct {
+	TrafficMirrorTargetId *string `xml:"trafficMirrorTargetId"`
 }
 
 // DeleteVolumeRequest is the structure of that name in the model.
@@ -2750,6 +2868,67 @@ type DescribeTagsRequest struct {
 type DescribeTagsResult struct {
 	NextToken *string           `xml:"nextToken"`
 	Tags      []*TagDescription `xml:"tagSet>item"`
+}
+
+// DescribeTrafficMirrorFilterRulesRequest is the structure of that name in the model.
+type DescribeTrafficMirrorFilterRulesRequest struct {
+	TrafficMirrorFilterRuleIds []string
+	TrafficMirrorFilterId      *string
+	DryRun                     *bool
+	Filters                    []*Filter
+	MaxResults                 *int64
+	NextToken                  *string
+}
+
+// DescribeTrafficMirrorFilterRulesResult is the structure of that name in the model.
+type DescribeTrafficMirrorFilterRulesResult struct {
+	TrafficMirrorFilterRules []*TrafficMirrorFilterRule `xml:"trafficMirrorFilterRuleSet>item"`
+	NextToken                *string                    `xml:"nextToken"`
+}
+
+// DescribeTrafficMirrorFiltersRequest is the structure of that name in the model.
+type DescribeTrafficMirrorFiltersRequest struct {
+	TrafficMirrorFilterIds []string
+	DryRun                 *bool
+	Filters                []*Filter
+	MaxResults             *int64
+	NextToken              *string
+}
+
+// DescribeTrafficMirrorFiltersResult is the structure of that name in the model.
+type DescribeTrafficMirrorFiltersResult struct {
+	TrafficMirrorFilters []*TrafficMirrorFilter `xml:"trafficMirrorFilterSet>item"`
+	NextToken            *string                `xml:"nextToken"`
+}
+
+// DescribeTrafficMirrorSessionsRequest is the structure of that name in the model.
+type DescribeTrafficMirrorSessionsRequest struct {
+	TrafficMirrorSessionIds []string
+	DryRun                  *bool
+	Filters                 []*Filter
+	MaxResults              *int64
+	NextToken               *string
+}
+
+// DescribeTrafficMirrorSessionsResult is the structure of that name in the model.
+type DescribeTrafficMirrorSessionsResult struct {
+	TrafficMirrorSessions []*TrafficMirrorSession `xml:"trafficMirrorSessionSet>item"`
+	NextToken             *string                 `xml:"nextToken"`
+}
+
+// DescribeTrafficMirrorTargetsRequest is the structure of that name in the model.
+type DescribeTrafficMirrorTargetsRequest struct {
+	TrafficMirrorTargetIds []string
+	DryRun                 *bool
+	Filters                []*Filter
+	MaxResults             *int64
+	NextToken              *string
+}
+
+// DescribeTrafficMirrorTargetsResult is the structure of that name in the model.
+type DescribeTrafficMirrorTargetsResult struct {
+	TrafficMirrorTargets []*TrafficMirrorTarget `xml:"trafficMirrorTargetSet>item"`
+	NextToken            *string                `xml:"nextToken"`
 }
 
 // DescribeVolumeAttributeRequest is the structure of that name in the model.
@@ -6095,6 +6274,58 @@ type ModifySubnetAttributeRequest struct {
 	DisableLniAtDeviceIndex                 *AttributeBooleanValue
 }
 
+// ModifyTrafficMirrorFilterNetworkServicesRequest is the structure of that name in the model.
+type ModifyTrafficMirrorFilterNetworkServicesRequest struct {
+	TrafficMirrorFilterId *string
+	AddNetworkServices    []string
+	RemoveNetworkServices []string
+	DryRun                *bool
+}
+
+// ModifyTrafficMirrorFilterNetworkServicesResult is the structure of that name in the model.
+type ModifyTrafficMirrorFilterNetworkServicesResult struct {
+	TrafficMirrorFilter *TrafficMirrorFilter `xml:"trafficMirrorFilter"`
+}
+
+// ModifyTrafficMirrorFilterRuleRequest is the structure of that name in the model.
+type ModifyTrafficMirrorFilterRuleRequest struct {
+	TrafficMirrorFilterRuleId *string
+	TrafficDirection          *string
+	RuleNumber                *int64
+	RuleAction                *string
+	DestinationPortRange      *TrafficMirrorPortRangeRequest
+	SourcePortRange           *TrafficMirrorPortRangeRequest
+	Protocol                  *int64
+	DestinationCidrBlock      *string
+	SourceCidrBlock           *string
+	Description               *string
+	RemoveFields              []string
+	DryRun                    *bool
+}
+
+// ModifyTrafficMirrorFilterRuleResult is the structure of that name in the model.
+type ModifyTrafficMirrorFilterRuleResult struct {
+	TrafficMirrorFilterRule *TrafficMirrorFilterRule `xml:"trafficMirrorFilterRule"`
+}
+
+// ModifyTrafficMirrorSessionRequest is the structure of that name in the model.
+type ModifyTrafficMirrorSessionRequest struct {
+	TrafficMirrorSessionId *string
+	TrafficMirrorTargetId  *string
+	TrafficMirrorFilterId  *string
+	PacketLength           *int64
+	SessionNumber          *int64
+	VirtualNetworkId       *int64
+	Description            *string
+	RemoveFields           []string
+	DryRun                 *bool
+}
+
+// ModifyTrafficMirrorSessionResult is the structure of that name in the model.
+type ModifyTrafficMirrorSessionResult struct {
+	TrafficMirrorSession *TrafficMirrorSession `xml:"trafficMirrorSession"`
+}
+
 // ModifyVolumeAttributeRequest is the structure of that name in the model.
 type ModifyVolumeAttributeRequest struct {
 	AutoEnableIO *AttributeBooleanValue
@@ -8030,6 +8261,70 @@ type TotalLocalStorageGB struct {
 type TotalLocalStorageGBRequest struct {
 	Min *float64
 	Max *float64
+}
+
+// TrafficMirrorFilter is the structure of that name in the model.
+type TrafficMirrorFilter struct {
+	TrafficMirrorFilterId *string                    `xml:"trafficMirrorFilterId"`
+	IngressFilterRules    []*TrafficMirrorFilterRule `xml:"ingressFilterRuleSet>item"`
+	EgressFilterRules     []*TrafficMirrorFilterRule `xml:"egressFilterRuleSet>item"`
+	NetworkServices       []string                   `xml:"networkServiceSet>item"`
+	Description           *string                    `xml:"description"`
+	Tags                  []*Tag                     `xml:"tagSet>item"`
+}
+
+// TrafficMirrorFilterRule is the structure of that name in the model.
+type TrafficMirrorFilterRule struct {
+	TrafficMirrorFilterRuleId *string                 `xml:"trafficMirrorFilterRuleId"`
+	TrafficMirrorFilterId     *string                 `xml:"trafficMirrorFilterId"`
+	TrafficDirection          *string                 `xml:"trafficDirection"`
+	RuleNumber                *int64                  `xml:"ruleNumber"`
+	RuleAction                *string                 `xml:"ruleAction"`
+	Protocol                  *int64                  `xml:"protocol"`
+	DestinationPortRange      *TrafficMirrorPortRange `xml:"destinationPortRange"`
+	SourcePortRange           *TrafficMirrorPortRange `xml:"sourcePortRange"`
+	DestinationCidrBlock      *string                 `xml:"destinationCidrBlock"`
+	SourceCidrBlock           *string                 `xml:"sourceCidrBlock"`
+	Description               *string                 `xml:"description"`
+	Tags                      []*Tag                  `xml:"tagSet>item"`
+}
+
+// TrafficMirrorPortRange is the structure of that name in the model.
+type TrafficMirrorPortRange struct {
+	FromPort *int64 `xml:"fromPort"`
+	ToPort   *int64 `xml:"toPort"`
+}
+
+// TrafficMirrorPortRangeRequest is the structure of that name in the model.
+type TrafficMirrorPortRangeRequest struct {
+	FromPort *int64
+	ToPort   *int64
+}
+
+// TrafficMirrorSession is the structure of that name in the model.
+type TrafficMirrorSession struct {
+	TrafficMirrorSessionId *string `xml:"trafficMirrorSessionId"`
+	TrafficMirrorTargetId  *string `xml:"trafficMirrorTargetId"`
+	TrafficMirrorFilterId  *string `xml:"trafficMirrorFilterId"`
+	NetworkInterfaceId     *string `xml:"networkInterfaceId"`
+	OwnerId                *string `xml:"ownerId"`
+	PacketLength           *int64  `xml:"packetLength"`
+	SessionNumber          *int64  `xml:"sessionNumber"`
+	VirtualNetworkId       *int64  `xml:"virtualNetworkId"`
+	Description            *string `xml:"description"`
+	Tags                   []*Tag  `xml:"tagSet>item"`
+}
+
+// TrafficMirrorTarget is the structure of that name in the model.
+type TrafficMirrorTarget struct {
+	TrafficMirrorTargetId         *string `xml:"trafficMirrorTargetId"`
+	NetworkInterfaceId            *string `xml:"networkInterfaceId"`
+	NetworkLoadBalancerArn        *string `xml:"networkLoadBalancerArn"`
+	Type                          *string `xml:"type"`
+	Description                   *string `xml:"description"`
+	OwnerId                       *string `xml:"ownerId"`
+	Tags                          []*Tag  `xml:"tagSet>item"`
+	GatewayLoadBalancerEndpointId *string `xml:"gatewayLoadBalancerEndpointId"`
 }
 
 // TransitGatewayRouteTableRoute is the structure of that name in the model.
