@@ -216,7 +216,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 0}
+	return file_agent_proto_rawDescGZIP(), []int{73, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -264,7 +264,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 0}
+	return file_agent_proto_rawDescGZIP(), []int{75, 0}
 }
 
 type VolumeStatus_State int32
@@ -313,7 +313,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73, 0}
+	return file_agent_proto_rawDescGZIP(), []int{77, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -366,7 +366,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74, 0}
+	return file_agent_proto_rawDescGZIP(), []int{78, 0}
 }
 
 type Measurements struct {
@@ -1604,6 +1604,8 @@ type Item struct {
 	//	*Item_FlowLog
 	//	*Item_PrefixList
 	//	*Item_Members
+	//	*Item_Encryption
+	//	*Item_Mirror
 	//	*Item_Lan
 	//	*Item_Neighbour
 	//	*Item_Snapshot
@@ -1743,6 +1745,24 @@ func (x *Item) GetMembers() *Members {
 	return nil
 }
 
+func (x *Item) GetEncryption() *Encryption {
+	if x != nil {
+		if x, ok := x.Value.(*Item_Encryption); ok {
+			return x.Encryption
+		}
+	}
+	return nil
+}
+
+func (x *Item) GetMirror() *Mirror {
+	if x != nil {
+		if x, ok := x.Value.(*Item_Mirror); ok {
+			return x.Mirror
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetLan() *LAN {
 	if x != nil {
 		if x, ok := x.Value.(*Item_Lan); ok {
@@ -1844,6 +1864,14 @@ type Item_Members struct {
 	Members *Members `protobuf:"bytes,230,opt,name=members,proto3,oneof"`
 }
 
+type Item_Encryption struct {
+	Encryption *Encryption `protobuf:"bytes,1100,opt,name=encryption,proto3,oneof"` // encryption/all
+}
+
+type Item_Mirror struct {
+	Mirror *Mirror `protobuf:"bytes,1101,opt,name=mirror,proto3,oneof"` // mirror/<interface>
+}
+
 type Item_Lan struct {
 	Lan *LAN `protobuf:"bytes,800,opt,name=lan,proto3,oneof"`
 }
@@ -1885,6 +1913,10 @@ func (*Item_FlowLog) isItem_Value() {}
 func (*Item_PrefixList) isItem_Value() {}
 
 func (*Item_Members) isItem_Value() {}
+
+func (*Item_Encryption) isItem_Value() {}
+
+func (*Item_Mirror) isItem_Value() {}
 
 func (*Item_Lan) isItem_Value() {}
 
@@ -5555,6 +5587,282 @@ func (x *FlowLog) GetToGroup() bool {
 	return false
 }
 
+// Mirror has the mirror sessions of an interface on this host. Only hosts with the feature "traffic-mirroring" get it.
+type Mirror struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	InterfaceId   string                 `protobuf:"bytes,1,opt,name=interface_id,json=interfaceId,proto3" json:"interface_id,omitempty"`
+	Sessions      []*Mirror_Session      `protobuf:"bytes,2,rep,name=sessions,proto3" json:"sessions,omitempty"` // in order; the first that accepts a packet copies it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Mirror) Reset() {
+	*x = Mirror{}
+	mi := &file_agent_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mirror) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mirror) ProtoMessage() {}
+
+func (x *Mirror) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
+func (*Mirror) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{55}
+}
+
+func (x *Mirror) GetInterfaceId() string {
+	if x != nil {
+		return x.InterfaceId
+	}
+	return ""
+}
+
+func (x *Mirror) GetSessions() []*Mirror_Session {
+	if x != nil {
+		return x.Sessions
+	}
+	return nil
+}
+
+// Encryption says how tunnels between hosts are encrypted. Generation 0 stands for no encryption.
+// Only hosts with the feature "encrypted-tunnels" get it.
+type Encryption struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Step          int64                  `protobuf:"varint,1,opt,name=step,proto3" json:"step,omitempty"`
+	Send          int64                  `protobuf:"varint,2,opt,name=send,proto3" json:"send,omitempty"`
+	Accept        []int64                `protobuf:"varint,3,rep,packed,name=accept,proto3" json:"accept,omitempty"`
+	Probe         int64                  `protobuf:"varint,4,opt,name=probe,proto3" json:"probe,omitempty"` // a generation with which the host must complete a handshake with each peer; 0 is none
+	Peers         []*Encryption_Peer     `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty"`  // all hosts that have an underlay address, this one included
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Encryption) Reset() {
+	*x = Encryption{}
+	mi := &file_agent_proto_msgTypes[56]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Encryption) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Encryption) ProtoMessage() {}
+
+func (x *Encryption) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[56]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
+func (*Encryption) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{56}
+}
+
+func (x *Encryption) GetStep() int64 {
+	if x != nil {
+		return x.Step
+	}
+	return 0
+}
+
+func (x *Encryption) GetSend() int64 {
+	if x != nil {
+		return x.Send
+	}
+	return 0
+}
+
+func (x *Encryption) GetAccept() []int64 {
+	if x != nil {
+		return x.Accept
+	}
+	return nil
+}
+
+func (x *Encryption) GetProbe() int64 {
+	if x != nil {
+		return x.Probe
+	}
+	return 0
+}
+
+func (x *Encryption) GetPeers() []*Encryption_Peer {
+	if x != nil {
+		return x.Peers
+	}
+	return nil
+}
+
+type TunnelKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Generation    int64                  `protobuf:"varint,1,opt,name=generation,proto3" json:"generation,omitempty"`
+	PublicKey     string                 `protobuf:"bytes,2,opt,name=public_key,json=publicKey,proto3" json:"public_key,omitempty"` // base64
+	Port          int32                  `protobuf:"varint,3,opt,name=port,proto3" json:"port,omitempty"`                           // UDP
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TunnelKey) Reset() {
+	*x = TunnelKey{}
+	mi := &file_agent_proto_msgTypes[57]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TunnelKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TunnelKey) ProtoMessage() {}
+
+func (x *TunnelKey) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[57]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
+func (*TunnelKey) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{57}
+}
+
+func (x *TunnelKey) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
+func (x *TunnelKey) GetPublicKey() string {
+	if x != nil {
+		return x.PublicKey
+	}
+	return ""
+}
+
+func (x *TunnelKey) GetPort() int32 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+// EncryptionStatus is the result of applying an Encryption.
+type EncryptionStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Step          int64                  `protobuf:"varint,1,opt,name=step,proto3" json:"step,omitempty"` // the last that was applied without an error
+	Keys          []*TunnelKey           `protobuf:"bytes,2,rep,name=keys,proto3" json:"keys,omitempty"`
+	Silent        []string               `protobuf:"bytes,3,rep,name=silent,proto3" json:"silent,omitempty"`    // some of the hosts that have not completed the handshake
+	Waiting       int32                  `protobuf:"varint,4,opt,name=waiting,proto3" json:"waiting,omitempty"` // the number of all such hosts
+	Problem       string                 `protobuf:"bytes,5,opt,name=problem,proto3" json:"problem,omitempty"`
+	Userspace     bool                   `protobuf:"varint,6,opt,name=userspace,proto3" json:"userspace,omitempty"` // wireguard-go does the work
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EncryptionStatus) Reset() {
+	*x = EncryptionStatus{}
+	mi := &file_agent_proto_msgTypes[58]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EncryptionStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EncryptionStatus) ProtoMessage() {}
+
+func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[58]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
+func (*EncryptionStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{58}
+}
+
+func (x *EncryptionStatus) GetStep() int64 {
+	if x != nil {
+		return x.Step
+	}
+	return 0
+}
+
+func (x *EncryptionStatus) GetKeys() []*TunnelKey {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *EncryptionStatus) GetSilent() []string {
+	if x != nil {
+		return x.Silent
+	}
+	return nil
+}
+
+func (x *EncryptionStatus) GetWaiting() int32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
+}
+
+func (x *EncryptionStatus) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+func (x *EncryptionStatus) GetUserspace() bool {
+	if x != nil {
+		return x.Userspace
+	}
+	return false
+}
+
 // DHCPOptions are a VPC's. What is empty is not handed out.
 type DHCPOptions struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
@@ -5569,7 +5877,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5581,7 +5889,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5594,7 +5902,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5647,7 +5955,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5659,7 +5967,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5672,7 +5980,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Subnet) GetId() string {
@@ -5734,7 +6042,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5746,7 +6054,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5759,7 +6067,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Route) GetDestination() string {
@@ -5788,7 +6096,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5800,7 +6108,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5813,7 +6121,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -5839,7 +6147,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5851,7 +6159,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5864,7 +6172,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Remote) GetId() string {
@@ -5936,7 +6244,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5948,7 +6256,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5961,7 +6269,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Group) GetId() string {
@@ -6015,7 +6323,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6027,7 +6335,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6040,7 +6348,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Neighbour) GetId() string {
@@ -6094,7 +6402,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6414,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6427,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Rule) GetId() string {
@@ -6195,7 +6503,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6207,7 +6515,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6220,7 +6528,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -6289,7 +6597,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6301,7 +6609,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6314,7 +6622,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -6337,7 +6645,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6349,7 +6657,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6362,7 +6670,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -6398,25 +6706,26 @@ type HostStatus struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the storage that volumes are on: its size, what is free of it, and how much the
 	// volumes of this host can still grow. A size of 0: not known, or there is none.
-	DiskMib         int64         `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
-	FreeMib         int64         `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
-	GrowthMib       int64         `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
-	Unready         string        `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
-	Machines        []string      `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
-	Cpu             string        `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
-	Processor       *Processor    `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`                                    // missing: not known
-	Firmware        []string      `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
-	Lans            []*LANStatus  `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`                                              // of all assigned LANs, by id
-	Repository      string        `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
-	RepositoryPlace string        `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
-	Devices         []*HostDevice `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
+	DiskMib         int64             `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
+	FreeMib         int64             `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
+	GrowthMib       int64             `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
+	Unready         string            `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
+	Machines        []string          `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
+	Cpu             string            `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
+	Processor       *Processor        `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`                                    // missing: not known
+	Firmware        []string          `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
+	Encryption      *EncryptionStatus `protobuf:"bytes,1100,opt,name=encryption,proto3" json:"encryption,omitempty"`                                 // missing: the host was never asked to encrypt
+	Lans            []*LANStatus      `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`                                              // of all assigned LANs, by id
+	Repository      string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
+	RepositoryPlace string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
+	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6428,7 +6737,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6441,7 +6750,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -6496,6 +6805,13 @@ func (x *HostStatus) GetProcessor() *Processor {
 func (x *HostStatus) GetFirmware() []string {
 	if x != nil {
 		return x.Firmware
+	}
+	return nil
+}
+
+func (x *HostStatus) GetEncryption() *EncryptionStatus {
+	if x != nil {
+		return x.Encryption
 	}
 	return nil
 }
@@ -6562,7 +6878,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6574,7 +6890,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6587,7 +6903,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -6722,7 +7038,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +7050,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +7063,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -6783,7 +7099,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6795,7 +7111,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6808,7 +7124,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *NATStatus) GetId() string {
@@ -6852,7 +7168,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6864,7 +7180,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6877,7 +7193,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -7003,7 +7319,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7015,7 +7331,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7028,7 +7344,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -7056,7 +7372,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7068,7 +7384,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7081,7 +7397,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Step) GetName() string {
@@ -7121,7 +7437,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7133,7 +7449,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7146,7 +7462,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -7229,7 +7545,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7241,7 +7557,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7254,7 +7570,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -7397,7 +7713,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7409,7 +7725,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7422,7 +7738,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Command) GetId() uint64 {
@@ -7783,7 +8099,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7795,7 +8111,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7808,7 +8124,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -7827,7 +8143,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7839,7 +8155,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7852,7 +8168,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -7866,7 +8182,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7878,7 +8194,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7891,7 +8207,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -7914,7 +8230,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7926,7 +8242,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7939,7 +8255,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -7980,7 +8296,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7992,7 +8308,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8005,7 +8321,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -8033,7 +8349,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8045,7 +8361,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8058,7 +8374,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -8113,7 +8429,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8125,7 +8441,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8138,7 +8454,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -8178,7 +8494,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8190,7 +8506,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8203,7 +8519,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -8375,7 +8691,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8387,7 +8703,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8400,7 +8716,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -8470,7 +8786,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8482,7 +8798,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8495,7 +8811,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -8516,7 +8832,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8528,7 +8844,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8541,7 +8857,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -8564,7 +8880,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8576,7 +8892,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8589,7 +8905,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *KeepState) GetName() string {
@@ -8634,7 +8950,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8646,7 +8962,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8659,7 +8975,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -8706,7 +9022,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8718,7 +9034,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8731,7 +9047,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -8787,7 +9103,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8799,7 +9115,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8812,7 +9128,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -8848,7 +9164,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8860,7 +9176,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8873,7 +9189,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -8910,7 +9226,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8922,7 +9238,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8935,7 +9251,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -8977,7 +9293,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8989,7 +9305,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9002,7 +9318,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -9029,7 +9345,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9357,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9370,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -9081,7 +9397,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9093,7 +9409,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9106,7 +9422,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -9134,7 +9450,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9146,7 +9462,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9159,7 +9475,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -9189,7 +9505,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9201,7 +9517,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9214,7 +9530,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -9254,7 +9570,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9266,7 +9582,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9279,7 +9595,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -9306,7 +9622,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9318,7 +9634,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9331,7 +9647,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -9405,7 +9721,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9417,7 +9733,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9430,7 +9746,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -9488,7 +9804,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9500,7 +9816,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9513,7 +9829,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -9555,7 +9871,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9567,7 +9883,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9580,7 +9896,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Watch) GetName() string {
@@ -9643,7 +9959,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9655,7 +9971,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9668,7 +9984,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *EndWatch) GetName() string {
@@ -9701,7 +10017,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9713,7 +10029,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9726,7 +10042,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -9791,7 +10107,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9803,7 +10119,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9816,7 +10132,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Sighting) GetLink() string {
@@ -9859,7 +10175,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9871,7 +10187,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9884,7 +10200,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -9928,7 +10244,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9940,7 +10256,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9953,7 +10269,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -10005,7 +10321,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10017,7 +10333,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10030,7 +10346,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -10069,7 +10385,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10081,7 +10397,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10094,7 +10410,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 type TrustReply struct {
@@ -10106,7 +10422,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10118,7 +10434,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10131,7 +10447,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -10152,7 +10468,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10164,7 +10480,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10177,7 +10493,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -10209,7 +10525,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10221,7 +10537,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10234,7 +10550,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -10290,7 +10606,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10302,7 +10618,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10315,7 +10631,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -10345,7 +10661,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10357,7 +10673,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10370,7 +10686,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -10404,7 +10720,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10416,7 +10732,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10465,7 +10781,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10477,7 +10793,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10587,7 +10903,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10599,7 +10915,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10688,7 +11004,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10700,7 +11016,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10742,7 +11058,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10754,7 +11070,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10808,7 +11124,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10820,7 +11136,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10864,7 +11180,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10876,7 +11192,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10950,7 +11266,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10962,7 +11278,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11047,7 +11363,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11059,7 +11375,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11121,7 +11437,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11133,7 +11449,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11170,6 +11486,310 @@ func (x *NodeStatus_Health) GetText() string {
 	return ""
 }
 
+type Mirror_Session struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Vni           int32                  `protobuf:"varint,2,opt,name=vni,proto3" json:"vni,omitempty"`
+	Target        string                 `protobuf:"bytes,3,opt,name=target,proto3" json:"target,omitempty"`                        // a private IPv4 address; empty if the target no longer exists
+	TargetMac     string                 `protobuf:"bytes,4,opt,name=target_mac,json=targetMac,proto3" json:"target_mac,omitempty"` // set if the target is in the interface's subnet
+	Dns           bool                   `protobuf:"varint,5,opt,name=dns,proto3" json:"dns,omitempty"`
+	Rules         []*Mirror_Rule         `protobuf:"bytes,6,rep,name=rules,proto3" json:"rules,omitempty"` // in order
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Mirror_Session) Reset() {
+	*x = Mirror_Session{}
+	mi := &file_agent_proto_msgTypes[137]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mirror_Session) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mirror_Session) ProtoMessage() {}
+
+func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[137]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
+func (*Mirror_Session) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{55, 0}
+}
+
+func (x *Mirror_Session) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Mirror_Session) GetVni() int32 {
+	if x != nil {
+		return x.Vni
+	}
+	return 0
+}
+
+func (x *Mirror_Session) GetTarget() string {
+	if x != nil {
+		return x.Target
+	}
+	return ""
+}
+
+func (x *Mirror_Session) GetTargetMac() string {
+	if x != nil {
+		return x.TargetMac
+	}
+	return ""
+}
+
+func (x *Mirror_Session) GetDns() bool {
+	if x != nil {
+		return x.Dns
+	}
+	return false
+}
+
+func (x *Mirror_Session) GetRules() []*Mirror_Rule {
+	if x != nil {
+		return x.Rules
+	}
+	return nil
+}
+
+type Mirror_Rule struct {
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Egress           bool                   `protobuf:"varint,1,opt,name=egress,proto3" json:"egress,omitempty"`
+	Accept           bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`
+	Protocol         int32                  `protobuf:"varint,3,opt,name=protocol,proto3" json:"protocol,omitempty"` // 0 is all
+	Source           string                 `protobuf:"bytes,4,opt,name=source,proto3" json:"source,omitempty"`
+	Destination      string                 `protobuf:"bytes,5,opt,name=destination,proto3" json:"destination,omitempty"`
+	SourcePorts      *Mirror_Ports          `protobuf:"bytes,6,opt,name=source_ports,json=sourcePorts,proto3" json:"source_ports,omitempty"` // missing is all
+	DestinationPorts *Mirror_Ports          `protobuf:"bytes,7,opt,name=destination_ports,json=destinationPorts,proto3" json:"destination_ports,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *Mirror_Rule) Reset() {
+	*x = Mirror_Rule{}
+	mi := &file_agent_proto_msgTypes[138]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mirror_Rule) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mirror_Rule) ProtoMessage() {}
+
+func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[138]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
+func (*Mirror_Rule) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{55, 1}
+}
+
+func (x *Mirror_Rule) GetEgress() bool {
+	if x != nil {
+		return x.Egress
+	}
+	return false
+}
+
+func (x *Mirror_Rule) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+func (x *Mirror_Rule) GetProtocol() int32 {
+	if x != nil {
+		return x.Protocol
+	}
+	return 0
+}
+
+func (x *Mirror_Rule) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *Mirror_Rule) GetDestination() string {
+	if x != nil {
+		return x.Destination
+	}
+	return ""
+}
+
+func (x *Mirror_Rule) GetSourcePorts() *Mirror_Ports {
+	if x != nil {
+		return x.SourcePorts
+	}
+	return nil
+}
+
+func (x *Mirror_Rule) GetDestinationPorts() *Mirror_Ports {
+	if x != nil {
+		return x.DestinationPorts
+	}
+	return nil
+}
+
+type Mirror_Ports struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	From          int32                  `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"`
+	To            int32                  `protobuf:"varint,2,opt,name=to,proto3" json:"to,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Mirror_Ports) Reset() {
+	*x = Mirror_Ports{}
+	mi := &file_agent_proto_msgTypes[139]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mirror_Ports) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mirror_Ports) ProtoMessage() {}
+
+func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[139]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
+func (*Mirror_Ports) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{55, 2}
+}
+
+func (x *Mirror_Ports) GetFrom() int32 {
+	if x != nil {
+		return x.From
+	}
+	return 0
+}
+
+func (x *Mirror_Ports) GetTo() int32 {
+	if x != nil {
+		return x.To
+	}
+	return 0
+}
+
+type Encryption_Peer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	HostId        string                 `protobuf:"bytes,1,opt,name=host_id,json=hostId,proto3" json:"host_id,omitempty"`
+	Underlay      string                 `protobuf:"bytes,2,opt,name=underlay,proto3" json:"underlay,omitempty"`
+	TunnelPort    int32                  `protobuf:"varint,3,opt,name=tunnel_port,json=tunnelPort,proto3" json:"tunnel_port,omitempty"`
+	Keys          []*TunnelKey           `protobuf:"bytes,4,rep,name=keys,proto3" json:"keys,omitempty"`
+	Optional      bool                   `protobuf:"varint,5,opt,name=optional,proto3" json:"optional,omitempty"` // nobody waits for a handshake with it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Encryption_Peer) Reset() {
+	*x = Encryption_Peer{}
+	mi := &file_agent_proto_msgTypes[140]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Encryption_Peer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Encryption_Peer) ProtoMessage() {}
+
+func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[140]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
+func (*Encryption_Peer) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{56, 0}
+}
+
+func (x *Encryption_Peer) GetHostId() string {
+	if x != nil {
+		return x.HostId
+	}
+	return ""
+}
+
+func (x *Encryption_Peer) GetUnderlay() string {
+	if x != nil {
+		return x.Underlay
+	}
+	return ""
+}
+
+func (x *Encryption_Peer) GetTunnelPort() int32 {
+	if x != nil {
+		return x.TunnelPort
+	}
+	return 0
+}
+
+func (x *Encryption_Peer) GetKeys() []*TunnelKey {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *Encryption_Peer) GetOptional() bool {
+	if x != nil {
+		return x.Optional
+	}
+	return false
+}
+
 type HostLoad_Sample struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	LengthMs      int64                  `protobuf:"varint,1,opt,name=length_ms,json=lengthMs,proto3" json:"length_ms,omitempty"`
@@ -11181,7 +11801,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11193,7 +11813,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11206,7 +11826,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -11243,7 +11863,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11255,7 +11875,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11268,7 +11888,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 1}
+	return file_agent_proto_rawDescGZIP(), []int{83, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -11310,7 +11930,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11322,7 +11942,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11335,7 +11955,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -11362,7 +11982,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11374,7 +11994,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11387,7 +12007,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 1}
+	return file_agent_proto_rawDescGZIP(), []int{87, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -11407,7 +12027,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11419,7 +12039,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11432,7 +12052,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 2}
+	return file_agent_proto_rawDescGZIP(), []int{87, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -11459,7 +12079,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11471,7 +12091,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11484,7 +12104,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 3}
+	return file_agent_proto_rawDescGZIP(), []int{87, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -11515,7 +12135,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11527,7 +12147,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11540,7 +12160,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 4}
+	return file_agent_proto_rawDescGZIP(), []int{87, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -11591,7 +12211,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11603,7 +12223,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11616,7 +12236,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 5}
+	return file_agent_proto_rawDescGZIP(), []int{87, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -11660,7 +12280,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11672,7 +12292,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11685,7 +12305,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 6}
+	return file_agent_proto_rawDescGZIP(), []int{87, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -11819,7 +12439,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xa1\x06\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\x91\a\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -11831,7 +12451,11 @@ const file_agent_proto_rawDesc = "" +
 	"\bflow_log\x18\x1e \x01(\v2\x16.mica.agent.v1.FlowLogH\x00R\aflowLog\x12<\n" +
 	"\vprefix_list\x18\x15 \x01(\v2\x19.mica.agent.v1.PrefixListH\x00R\n" +
 	"prefixList\x123\n" +
-	"\amembers\x18\xe6\x01 \x01(\v2\x16.mica.agent.v1.MembersH\x00R\amembers\x12'\n" +
+	"\amembers\x18\xe6\x01 \x01(\v2\x16.mica.agent.v1.MembersH\x00R\amembers\x12<\n" +
+	"\n" +
+	"encryption\x18\xcc\b \x01(\v2\x19.mica.agent.v1.EncryptionH\x00R\n" +
+	"encryption\x120\n" +
+	"\x06mirror\x18\xcd\b \x01(\v2\x15.mica.agent.v1.MirrorH\x00R\x06mirror\x12'\n" +
 	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANH\x00R\x03lan\x128\n" +
 	"\tneighbour\x18n \x01(\v2\x18.mica.agent.v1.NeighbourH\x00R\tneighbour\x126\n" +
 	"\bsnapshot\x18\xa2\x02 \x01(\v2\x17.mica.agent.v1.SnapshotH\x00R\bsnapshot\x12*\n" +
@@ -12305,7 +12929,57 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"interval_s\x18\x06 \x01(\x05R\tintervalS\x12\x16\n" +
 	"\x06header\x18\a \x01(\bR\x06header\x12\x19\n" +
-	"\bto_group\x18\b \x01(\bR\atoGroup\"\xdd\x01\n" +
+	"\bto_group\x18\b \x01(\bR\atoGroup\"\xd5\x04\n" +
+	"\x06Mirror\x12!\n" +
+	"\finterface_id\x18\x01 \x01(\tR\vinterfaceId\x129\n" +
+	"\bsessions\x18\x02 \x03(\v2\x1d.mica.agent.v1.Mirror.SessionR\bsessions\x1a\xa6\x01\n" +
+	"\aSession\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03vni\x18\x02 \x01(\x05R\x03vni\x12\x16\n" +
+	"\x06target\x18\x03 \x01(\tR\x06target\x12\x1d\n" +
+	"\n" +
+	"target_mac\x18\x04 \x01(\tR\ttargetMac\x12\x10\n" +
+	"\x03dns\x18\x05 \x01(\bR\x03dns\x120\n" +
+	"\x05rules\x18\x06 \x03(\v2\x1a.mica.agent.v1.Mirror.RuleR\x05rules\x1a\x96\x02\n" +
+	"\x04Rule\x12\x16\n" +
+	"\x06egress\x18\x01 \x01(\bR\x06egress\x12\x16\n" +
+	"\x06accept\x18\x02 \x01(\bR\x06accept\x12\x1a\n" +
+	"\bprotocol\x18\x03 \x01(\x05R\bprotocol\x12\x16\n" +
+	"\x06source\x18\x04 \x01(\tR\x06source\x12 \n" +
+	"\vdestination\x18\x05 \x01(\tR\vdestination\x12>\n" +
+	"\fsource_ports\x18\x06 \x01(\v2\x1b.mica.agent.v1.Mirror.PortsR\vsourcePorts\x12H\n" +
+	"\x11destination_ports\x18\a \x01(\v2\x1b.mica.agent.v1.Mirror.PortsR\x10destinationPorts\x1a+\n" +
+	"\x05Ports\x12\x12\n" +
+	"\x04from\x18\x01 \x01(\x05R\x04from\x12\x0e\n" +
+	"\x02to\x18\x02 \x01(\x05R\x02to\"\xc1\x02\n" +
+	"\n" +
+	"Encryption\x12\x12\n" +
+	"\x04step\x18\x01 \x01(\x03R\x04step\x12\x12\n" +
+	"\x04send\x18\x02 \x01(\x03R\x04send\x12\x16\n" +
+	"\x06accept\x18\x03 \x03(\x03R\x06accept\x12\x14\n" +
+	"\x05probe\x18\x04 \x01(\x03R\x05probe\x124\n" +
+	"\x05peers\x18\x05 \x03(\v2\x1e.mica.agent.v1.Encryption.PeerR\x05peers\x1a\xa6\x01\n" +
+	"\x04Peer\x12\x17\n" +
+	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x1a\n" +
+	"\bunderlay\x18\x02 \x01(\tR\bunderlay\x12\x1f\n" +
+	"\vtunnel_port\x18\x03 \x01(\x05R\n" +
+	"tunnelPort\x12,\n" +
+	"\x04keys\x18\x04 \x03(\v2\x18.mica.agent.v1.TunnelKeyR\x04keys\x12\x1a\n" +
+	"\boptional\x18\x05 \x01(\bR\boptional\"^\n" +
+	"\tTunnelKey\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x01 \x01(\x03R\n" +
+	"generation\x12\x1d\n" +
+	"\n" +
+	"public_key\x18\x02 \x01(\tR\tpublicKey\x12\x12\n" +
+	"\x04port\x18\x03 \x01(\x05R\x04port\"\xbe\x01\n" +
+	"\x10EncryptionStatus\x12\x12\n" +
+	"\x04step\x18\x01 \x01(\x03R\x04step\x12,\n" +
+	"\x04keys\x18\x02 \x03(\v2\x18.mica.agent.v1.TunnelKeyR\x04keys\x12\x16\n" +
+	"\x06silent\x18\x03 \x03(\tR\x06silent\x12\x18\n" +
+	"\awaiting\x18\x04 \x01(\x05R\awaiting\x12\x18\n" +
+	"\aproblem\x18\x05 \x01(\tR\aproblem\x12\x1c\n" +
+	"\tuserspace\x18\x06 \x01(\bR\tuserspace\"\xdd\x01\n" +
 	"\vDHCPOptions\x12\x1f\n" +
 	"\vdomain_name\x18\x01 \x01(\tR\n" +
 	"domainName\x12.\n" +
@@ -12375,7 +13049,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xb0\x03\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xf2\x03\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -12386,7 +13060,10 @@ const file_agent_proto_rawDesc = "" +
 	"\bmachines\x18\x05 \x03(\tR\bmachines\x12\x10\n" +
 	"\x03cpu\x18\x06 \x01(\tR\x03cpu\x127\n" +
 	"\tprocessor\x18\xd2\x06 \x01(\v2\x18.mica.agent.v1.ProcessorR\tprocessor\x12\x1a\n" +
-	"\bfirmware\x18d \x03(\tR\bfirmware\x12-\n" +
+	"\bfirmware\x18d \x03(\tR\bfirmware\x12@\n" +
+	"\n" +
+	"encryption\x18\xcc\b \x01(\v2\x1f.mica.agent.v1.EncryptionStatusR\n" +
+	"encryption\x12-\n" +
 	"\x04lans\x18\xa0\x06 \x03(\v2\x18.mica.agent.v1.LANStatusR\x04lans\x12\x1f\n" +
 	"\n" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
@@ -12800,7 +13477,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 145)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 153)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -12864,266 +13541,284 @@ var file_agent_proto_goTypes = []any{
 	(*PrefixList)(nil),                // 59: mica.agent.v1.PrefixList
 	(*Name)(nil),                      // 60: mica.agent.v1.Name
 	(*FlowLog)(nil),                   // 61: mica.agent.v1.FlowLog
-	(*DHCPOptions)(nil),               // 62: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 63: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 64: mica.agent.v1.Route
-	(*Members)(nil),                   // 65: mica.agent.v1.Members
-	(*Remote)(nil),                    // 66: mica.agent.v1.Remote
-	(*Group)(nil),                     // 67: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 68: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 69: mica.agent.v1.Rule
-	(*Report)(nil),                    // 70: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 71: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 72: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 73: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 74: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 75: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 76: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 77: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 78: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 79: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 80: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 81: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 82: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 83: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 84: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 85: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 86: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 87: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 88: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 89: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 90: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 91: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 92: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 93: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 94: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 95: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 96: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 97: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 98: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 99: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 100: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 101: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 102: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 103: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 104: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 105: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 106: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 107: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 108: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 109: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 110: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 111: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 112: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 113: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 114: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 115: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 116: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 117: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 118: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 119: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 120: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 121: mica.agent.v1.ConnectKeysReply
-	nil,                               // 122: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 123: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 124: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 125: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 126: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 127: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 128: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 129: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 130: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 131: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 132: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 133: mica.agent.v1.Balancer.Target
-	nil,                               // 134: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 135: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 136: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 137: mica.agent.v1.NodeStatus.Health
-	nil,                               // 138: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 139: mica.agent.v1.Metadata.NoticesEntry
-	(*HostLoad_Sample)(nil),           // 140: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 141: mica.agent.v1.HostLoad.Guest
-	nil,                               // 142: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 143: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 144: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 145: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 146: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 147: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 148: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 149: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 150: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 151: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Mirror)(nil),                    // 62: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 63: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 64: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 65: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 66: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 67: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 68: mica.agent.v1.Route
+	(*Members)(nil),                   // 69: mica.agent.v1.Members
+	(*Remote)(nil),                    // 70: mica.agent.v1.Remote
+	(*Group)(nil),                     // 71: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 72: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 73: mica.agent.v1.Rule
+	(*Report)(nil),                    // 74: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 75: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 76: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 77: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 78: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 79: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 80: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 81: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 82: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 83: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 84: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 85: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 86: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 87: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 88: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 89: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 90: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 91: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 92: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 93: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 94: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 95: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 96: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 97: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 98: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 99: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 100: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 101: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 102: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 103: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 104: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 105: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 106: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 107: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 108: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 109: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 110: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 111: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 112: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 113: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 114: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 115: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 116: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 117: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 118: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 119: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 120: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 121: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 122: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 123: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 124: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 125: mica.agent.v1.ConnectKeysReply
+	nil,                               // 126: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 127: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 128: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 129: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 130: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 131: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 132: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 133: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 134: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 135: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 136: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 137: mica.agent.v1.Balancer.Target
+	nil,                               // 138: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 139: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 140: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 141: mica.agent.v1.NodeStatus.Health
+	nil,                               // 142: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 143: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 144: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 145: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 146: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 147: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 148: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 149: mica.agent.v1.HostLoad.Guest
+	nil,                               // 150: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 151: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 152: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 153: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 154: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 155: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 156: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 157: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 158: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 159: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	122, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	126, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	70,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	113, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	74,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	117, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	82,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	86,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	123, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	127, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	45,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
 	55,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	67,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	66,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	71,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	70,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	38,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
 	61,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
 	59,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	65,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	35,  // 28: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	68,  // 29: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	49,  // 30: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	54,  // 31: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	52,  // 32: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	29,  // 33: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	0,   // 34: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	25,  // 35: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	34,  // 36: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	41,  // 37: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	32,  // 38: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	33,  // 39: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	31,  // 40: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	75,  // 41: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	24,  // 42: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 43: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	27,  // 44: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	26,  // 45: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	23,  // 46: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	45,  // 47: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 48: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	37,  // 49: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 50: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	35,  // 51: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	34,  // 52: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	39,  // 53: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	124, // 54: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	126, // 55: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	131, // 56: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	125, // 57: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	136, // 58: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	138, // 59: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	43,  // 60: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	42,  // 61: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	139, // 62: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	44,  // 63: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	48,  // 64: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	48,  // 65: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	53,  // 66: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	50,  // 67: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	63,  // 68: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	60,  // 69: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	56,  // 70: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	58,  // 71: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	62,  // 72: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	57,  // 73: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	64,  // 74: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	69,  // 75: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	60,  // 76: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	77,  // 77: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	80,  // 78: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	76,  // 79: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	40,  // 80: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	81,  // 81: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	30,  // 82: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	71,  // 83: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	73,  // 84: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	72,  // 85: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	23,  // 86: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	45,  // 87: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	45,  // 88: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	28,  // 89: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	36,  // 90: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	74,  // 91: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	3,   // 92: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	79,  // 93: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	78,  // 94: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 95: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 96: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 97: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	51,  // 98: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	101, // 99: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	102, // 100: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	105, // 101: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	106, // 102: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	109, // 103: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	110, // 104: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	100, // 105: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	96,  // 106: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	98,  // 107: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	99,  // 108: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	93,  // 109: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	94,  // 110: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	95,  // 111: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	103, // 112: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	87,  // 113: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	104, // 114: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	83,  // 115: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	84,  // 116: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	85,  // 117: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	88,  // 118: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	90,  // 119: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	92,  // 120: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	140, // 121: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	141, // 122: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	142, // 123: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	143, // 124: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	144, // 125: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	145, // 126: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	146, // 127: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	147, // 128: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	148, // 129: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	149, // 130: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	108, // 131: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	112, // 132: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	108, // 133: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	115, // 134: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	150, // 135: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	151, // 136: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	127, // 137: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	134, // 138: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	129, // 139: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	130, // 140: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	128, // 141: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	128, // 142: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	135, // 143: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	132, // 144: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	133, // 145: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	137, // 146: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	10,  // 147: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	114, // 148: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	118, // 149: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	114, // 150: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	116, // 151: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	46,  // 152: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	120, // 153: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 154: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 155: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	114, // 156: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	119, // 157: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	114, // 158: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	117, // 159: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	47,  // 160: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	121, // 161: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 162: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	155, // [155:163] is the sub-list for method output_type
-	147, // [147:155] is the sub-list for method input_type
-	147, // [147:147] is the sub-list for extension type_name
-	147, // [147:147] is the sub-list for extension extendee
-	0,   // [0:147] is the sub-list for field type_name
+	69,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	63,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	62,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	35,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	72,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	49,  // 32: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	54,  // 33: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	52,  // 34: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	29,  // 35: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	0,   // 36: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	25,  // 37: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	34,  // 38: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	41,  // 39: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	32,  // 40: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	33,  // 41: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	31,  // 42: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	79,  // 43: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	24,  // 44: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 45: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	27,  // 46: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	26,  // 47: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	23,  // 48: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	45,  // 49: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 50: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	37,  // 51: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 52: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	35,  // 53: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	34,  // 54: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	39,  // 55: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	128, // 56: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	130, // 57: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	135, // 58: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	129, // 59: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	140, // 60: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	142, // 61: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	43,  // 62: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	42,  // 63: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	143, // 64: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	44,  // 65: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	48,  // 66: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	48,  // 67: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	53,  // 68: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	50,  // 69: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	67,  // 70: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	60,  // 71: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	56,  // 72: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	58,  // 73: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	66,  // 74: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	57,  // 75: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	144, // 76: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	147, // 77: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	64,  // 78: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	68,  // 79: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	73,  // 80: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	60,  // 81: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	81,  // 82: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	84,  // 83: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	80,  // 84: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	40,  // 85: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	85,  // 86: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	30,  // 87: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	75,  // 88: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	77,  // 89: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	76,  // 90: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	23,  // 91: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	45,  // 92: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	45,  // 93: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	28,  // 94: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	65,  // 95: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	36,  // 96: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	78,  // 97: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	3,   // 98: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	83,  // 99: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	82,  // 100: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	4,   // 101: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	5,   // 102: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	6,   // 103: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	51,  // 104: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	105, // 105: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	106, // 106: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	109, // 107: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	110, // 108: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	113, // 109: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	114, // 110: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	104, // 111: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	100, // 112: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	102, // 113: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	103, // 114: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	97,  // 115: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	98,  // 116: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	99,  // 117: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	107, // 118: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	91,  // 119: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	108, // 120: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	87,  // 121: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	88,  // 122: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	89,  // 123: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	92,  // 124: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	94,  // 125: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	96,  // 126: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	148, // 127: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	149, // 128: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	150, // 129: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	151, // 130: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	152, // 131: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	153, // 132: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	154, // 133: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	155, // 134: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	156, // 135: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	157, // 136: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	112, // 137: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	116, // 138: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	112, // 139: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	119, // 140: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	158, // 141: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	159, // 142: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	131, // 143: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	138, // 144: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	133, // 145: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	134, // 146: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	132, // 147: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	132, // 148: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	139, // 149: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	136, // 150: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	137, // 151: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	141, // 152: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	145, // 153: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	146, // 154: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	146, // 155: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	64,  // 156: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	10,  // 157: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	118, // 158: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	122, // 159: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	118, // 160: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	120, // 161: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	46,  // 162: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	124, // 163: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	7,   // 164: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 165: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	118, // 166: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	123, // 167: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	118, // 168: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	121, // 169: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	47,  // 170: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	125, // 171: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	9,   // 172: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	165, // [165:173] is the sub-list for method output_type
+	157, // [157:165] is the sub-list for method input_type
+	157, // [157:157] is the sub-list for extension type_name
+	157, // [157:157] is the sub-list for extension extendee
+	0,   // [0:157] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -13155,6 +13850,8 @@ func file_agent_proto_init() {
 		(*Item_FlowLog)(nil),
 		(*Item_PrefixList)(nil),
 		(*Item_Members)(nil),
+		(*Item_Encryption)(nil),
+		(*Item_Mirror)(nil),
 		(*Item_Lan)(nil),
 		(*Item_Neighbour)(nil),
 		(*Item_Snapshot)(nil),
@@ -13162,7 +13859,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[75].OneofWrappers = []any{
+	file_agent_proto_msgTypes[79].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -13186,7 +13883,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[83].OneofWrappers = []any{
+	file_agent_proto_msgTypes[87].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -13202,7 +13899,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   145,
+			NumMessages:   153,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
