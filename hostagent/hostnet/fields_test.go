@@ -18,7 +18,7 @@ func TestEveryFieldReachesThePlan(t *testing.T) {
 	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
 	eachField(t, &agentpb.Subnet{}, r.subnet, "zone")
-	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain")
+	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "zones", "cloud_domains")
 	eachField(t, &agentpb.Group{}, r.group, "vpc_id", "flat")
 	eachField(t, &agentpb.Rule{Protocol: 6}, func(m *agentpb.Rule) any { return r.group(&agentpb.Group{Rules: []*agentpb.Rule{m}}) })
 	eachField(t, &agentpb.ACLEntry{Protocol: 6}, func(m *agentpb.ACLEntry) any { return r.acl(&agentpb.ACL{Entries: []*agentpb.ACLEntry{m}}) })

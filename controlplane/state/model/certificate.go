@@ -2,7 +2,8 @@ package model
 
 import "time"
 
-// Certificate is one that a user has imported for listeners of load balancers.
+// Certificate is for listeners of load balancers. A user has imported it, or it has a CertificateRequest. A requested
+// certificate has no Leaf, Chain and Key until it is issued.
 type Certificate struct {
 	ID string // its ARN
 	Owned

@@ -31,6 +31,8 @@ const (
 	FeatureBackups = "backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
 	FeatureVPCEndpoints = "vpc-endpoints"
+	// FeatureHostedZones: the resolvers of VPCs answer from Route 53's zones.
+	FeatureHostedZones = "hosted-zones"
 	// FeatureLAN: the agent connects local network interfaces to LANs.
 	FeatureLAN = "lan"
 	// FeatureVerifiedImports: the agent verifies the checksums of imported disks, and imports uploaded files.

@@ -29,6 +29,23 @@ func (v *AddTagsToCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CertificateOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateTransparencyLoggingPreference":
+			v.CertificateTransparencyLoggingPreference = d.Enum(k, valuesCertificateTransparencyLoggingPreference)
+		case "Export":
+			v.Export = d.Enum(k, valuesCertificateExport)
+		case "ValidationMethod":
+			v.ValidationMethod = d.Enum(k, valuesValidationMethod)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -56,6 +73,25 @@ func (v *DescribeCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		}
 	}
 	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DomainValidationOption) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DomainName":
+			v.DomainName = d.Text(k)
+			d.Length(k, v.DomainName, 1, 253)
+		case "ValidationDomain":
+			v.ValidationDomain = d.Text(k)
+			d.Length(k, v.ValidationDomain, 1, 253)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DomainName != nil, n, "DomainName")
+	d.Require(v.ValidationDomain != nil, n, "ValidationDomain")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -209,6 +245,76 @@ func (v *RemoveTagsFromCertificateRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *RenewCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DomainName":
+			v.DomainName = d.Text(k)
+			d.Length(k, v.DomainName, 1, 253)
+		case "ValidationMethod":
+			v.ValidationMethod = d.Enum(k, valuesValidationMethod)
+		case "SubjectAlternativeNames":
+			v.SubjectAlternativeNames = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.SubjectAlternativeNames = append(v.SubjectAlternativeNames, *e)
+				}
+			}
+			d.Count(k, len(v.SubjectAlternativeNames), 1, 100)
+		case "IdempotencyToken":
+			v.IdempotencyToken = d.Text(k)
+			d.Length(k, v.IdempotencyToken, 1, 32)
+		case "DomainValidationOptions":
+			v.DomainValidationOptions = []*DomainValidationOption{}
+			for _, k := range d.Items(k, "member") {
+				e := new(DomainValidationOption)
+				e.DecodeQuery(d, k)
+				v.DomainValidationOptions = append(v.DomainValidationOptions, e)
+			}
+			d.Count(k, len(v.DomainValidationOptions), 1, 100)
+		case "Options":
+			if e := new(CertificateOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		case "CertificateAuthorityArn":
+			v.CertificateAuthorityArn = d.Text(k)
+			d.Length(k, v.CertificateAuthorityArn, 20, 2048)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 1, 50)
+		case "KeyAlgorithm":
+			v.KeyAlgorithm = d.Enum(k, valuesKeyAlgorithm)
+		case "ManagedBy":
+			v.ManagedBy = d.Enum(k, valuesCertificateManagedBy)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DomainName != nil, n, "DomainName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -226,13 +332,41 @@ func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.Key != nil, n, "Key")
 }
 
+// DecodeQuery implements query.Decodable.
+func (v *UpdateCertificateOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CertificateArn":
+			v.CertificateArn = d.Text(k)
+			d.Length(k, v.CertificateArn, 20, 2048)
+		case "Options":
+			if e := new(CertificateOptions); d.Given(e, k) {
+				v.Options = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CertificateArn != nil, n, "CertificateArn")
+	d.Require(v.Options != nil, n, "Options")
+}
+
+var valuesCertificateExport = []string{"ENABLED", "DISABLED"}
+
 var valuesCertificateKeyPairOrigin = []string{"AWS_MANAGED", "ACME", "CUSTOMER_PROVIDED"}
 
+var valuesCertificateManagedBy = []string{"CLOUDFRONT"}
+
 var valuesCertificateStatus = []string{"PENDING_VALIDATION", "ISSUED", "INACTIVE", "EXPIRED", "VALIDATION_TIMED_OUT", "REVOKED", "FAILED"}
+
+var valuesCertificateTransparencyLoggingPreference = []string{"ENABLED", "DISABLED"}
 
 var valuesKeyAlgorithm = []string{"RSA_1024", "RSA_2048", "RSA_3072", "RSA_4096", "EC_prime256v1", "EC_secp384r1", "EC_secp521r1"}
 
 var valuesSortOrder = []string{"ASCENDING", "DESCENDING"}
+
+var valuesValidationMethod = []string{"EMAIL", "DNS", "HTTP"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsToCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -305,3 +439,29 @@ func (v *RemoveTagsFromCertificateRequest) RequestTags() (out []query.Tag) {
 	}
 	return out
 }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RenewCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RenewCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RequestCertificateRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RequestCertificateRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *RequestCertificateRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateCertificateOptionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateCertificateOptionsRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -485,6 +485,18 @@ func (v *RenewalSummary) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *RequestCertificateResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.CertificateArn != nil {
+			w.Name("CertificateArn")
+			w.String(*v.CertificateArn)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ResourceRecord) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -562,6 +574,18 @@ func (v *DeleteCertificateResult) AppendDocument(w *document.Writer) {
 
 // AppendDocument implements document.Appender.
 func (v *RemoveTagsFromCertificateResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *RenewCertificateResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateCertificateOptionsResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
 }

@@ -59,6 +59,9 @@ var Operations = []string{
 // Generated are the actions whose types this package holds.
 var Generated = []string{
 	"ImportCertificate",
+	"RequestCertificate",
+	"RenewCertificate",
+	"UpdateCertificateOptions",
 	"DescribeCertificate",
 	"GetCertificate",
 	"ListCertificates",
@@ -72,6 +75,9 @@ var Generated = []string{
 // requires and no more, with values that mean nothing.
 var Minimal = map[string]string{
 	"ImportCertificate":         "{\"Certificate\":\"eA==\",\"PrivateKey\":\"eA==\"}",
+	"RequestCertificate":        "{\"DomainName\":\"x\"}",
+	"RenewCertificate":          "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"UpdateCertificateOptions":  "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"Options\":{}}",
 	"DescribeCertificate":       "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
 	"GetCertificate":            "{\"CertificateArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
 	"ListCertificates":          "{}",

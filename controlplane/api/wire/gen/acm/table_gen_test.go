@@ -19,6 +19,15 @@ var table = wiretest.Table{
 	"ImportCertificate": func() (query.Decodable, protocol.Output) {
 		return new(acm.ImportCertificateRequest), new(acm.ImportCertificateResponse)
 	},
+	"RequestCertificate": func() (query.Decodable, protocol.Output) {
+		return new(acm.RequestCertificateRequest), new(acm.RequestCertificateResponse)
+	},
+	"RenewCertificate": func() (query.Decodable, protocol.Output) {
+		return new(acm.RenewCertificateRequest), new(acm.RenewCertificateResult)
+	},
+	"UpdateCertificateOptions": func() (query.Decodable, protocol.Output) {
+		return new(acm.UpdateCertificateOptionsRequest), new(acm.UpdateCertificateOptionsResult)
+	},
 	"DescribeCertificate": func() (query.Decodable, protocol.Output) {
 		return new(acm.DescribeCertificateRequest), new(acm.DescribeCertificateResponse)
 	},

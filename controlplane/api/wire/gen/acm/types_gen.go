@@ -110,6 +110,12 @@ type DomainValidationMethodUpdateSummary struct {
 	To   *string
 }
 
+// DomainValidationOption is the structure of that name in the model.
+type DomainValidationOption struct {
+	DomainName       *string
+	ValidationDomain *string
+}
+
 // ExtendedKeyUsage is the structure of that name in the model.
 type ExtendedKeyUsage struct {
 	Name *string
@@ -189,12 +195,36 @@ type RemoveTagsFromCertificateRequest struct {
 	Tags           []*Tag
 }
 
+// RenewCertificateRequest is the structure of that name in the model.
+type RenewCertificateRequest struct {
+	CertificateArn *string
+}
+
 // RenewalSummary is the structure of that name in the model.
 type RenewalSummary struct {
 	RenewalStatus           *string
 	DomainValidationOptions []*DomainValidation
 	RenewalStatusReason     *string
 	UpdatedAt               *time.Time
+}
+
+// RequestCertificateRequest is the structure of that name in the model.
+type RequestCertificateRequest struct {
+	DomainName              *string
+	ValidationMethod        *string
+	SubjectAlternativeNames []string
+	IdempotencyToken        *string
+	DomainValidationOptions []*DomainValidationOption
+	Options                 *CertificateOptions
+	CertificateAuthorityArn *string
+	Tags                    []*Tag
+	KeyAlgorithm            *string
+	ManagedBy               *string
+}
+
+// RequestCertificateResponse is the structure of that name in the model.
+type RequestCertificateResponse struct {
+	CertificateArn *string
 }
 
 // ResourceRecord is the structure of that name in the model.
@@ -208,6 +238,12 @@ type ResourceRecord struct {
 type Tag struct {
 	Key   *string
 	Value *string
+}
+
+// UpdateCertificateOptionsRequest is the structure of that name in the model.
+type UpdateCertificateOptionsRequest struct {
+	CertificateArn *string
+	Options        *CertificateOptions
 }
 
 // UpdateSummary is the structure of that name in the model.
@@ -227,3 +263,9 @@ type DeleteCertificateResult struct{}
 
 // RemoveTagsFromCertificateResult is the answer to RemoveTagsFromCertificate, which says no more than that it succeeded.
 type RemoveTagsFromCertificateResult struct{}
+
+// RenewCertificateResult is the answer to RenewCertificate, which says no more than that it succeeded.
+type RenewCertificateResult struct{}
+
+// UpdateCertificateOptionsResult is the answer to UpdateCertificateOptions, which says no more than that it succeeded.
+type UpdateCertificateOptionsResult struct{}
